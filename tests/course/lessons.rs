@@ -12,7 +12,7 @@ use support::files::{list_folder, read_files_recursively};
 use support::suite::sample;
 use synod::diagnostic::{Diagnostics, report};
 use synod::page::course::series::Series;
-use synod::page::slide::fit::largest_fitting_sentence_size;
+use synod::page::slide::fit::text_height;
 use synod::protocol::ablation::without_labelled_lines;
 use synod::protocol::claim::ClaimKind;
 use synod::scene::play::Play;
@@ -203,7 +203,7 @@ fn most_sentences_show_something() {
     }
 }
 
-/// Time runs forwards, and a step needs neither a third line nor smaller type.
+/// Time runs forwards, and a step needs no third line.
 #[test]
 fn stories_open_at_their_beginning_and_fit_two_lines() {
     let lessons = deck_folders();
@@ -216,8 +216,9 @@ fn stories_open_at_their_beginning_and_fit_two_lines() {
                 scene.parsed.name
             );
             for sentence in scene.run.iter().flat_map(|it| it.texts.sentences.values()) {
-                let size = largest_fitting_sentence_size([&sentence.tree.0[..]].into_iter());
-                assert!(size >= 28, "{name}: {}", sentence.text);
+                // Two lines on a slide of 1280 by 720, with room for a theme's larger text.
+                let height = text_height(&sentence.tree.0, 1152, 28);
+                assert!(height < 3 * 28, "{name}: {}", sentence.text);
             }
         }
     }

@@ -154,9 +154,9 @@ class Recorder {
     const status = page?.querySelector("[role=status]");
     if (!status) return;
     const { x, y, width } = status.getBoundingClientRect();
-    // The sentence will also get the room of the instruction below it.
-    const lowest = page?.querySelector(".running .aside") ?? status;
-    const height = lowest.getBoundingClientRect().bottom - y;
+    // The sentence will also get the rest of its box.
+    const box = page?.querySelector(".said") ?? status;
+    const height = box.getBoundingClientRect().bottom - y;
     Object.assign(this.#field.style, {
       left: `${x}px`,
       top: `${y}px`,

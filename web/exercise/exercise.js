@@ -50,6 +50,8 @@ export class Exercise {
     this.#variants = findAll(".exercise > template").map((it) => readVariant(it, picture));
     const actions = make("div", { class: "actions" }, this.#count, ...Object.values(this.#buttons));
     find(".exercise").append(make("div", { class: "row" }, this.#options, actions));
+    // The controls must not scroll with the text.
+    find(".said").after(find(".exercise"));
     find(".exercise > .ask").id = "ask";
     find("main > h1")?.after(this.#headline);
     this.#buttons.another.textContent = word("exercise_another");

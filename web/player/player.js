@@ -114,10 +114,7 @@ class Page {
     this.#games = new Games(context);
     this.#controls = new Controls(context, this.#games, this.#panels);
     // The text keeps a copy of the caption, so it comes after homework, which rewrites that.
-    this.#text = new StoryText(context, this.#controls.besideSentence(), {
-      arrangementKey: () => this.#panels.arrangementKey(),
-      question: () => this.#games.question(),
-    });
+    this.#text = new StoryText(context, this.#controls.belowSentence());
   }
 
   /** Draws the page at the reader's place in the run. */
@@ -161,11 +158,8 @@ class Page {
     this.#text.drawStep(state, { hasBlame: this.#picture.hasBlame() });
     this.#panels.drawStep(state);
 
-    // The rest measures the page, so it comes after everything that takes room. A long rule can
-    // take room from the text, which then has to be fitted again.
-    this.#text.fit();
-    const isRuleNew = this.#panels.drawRule(state);
-    if (isRuleNew) this.#text.fit();
+    // The rest measures the page, so it comes after everything that takes room.
+    this.#panels.drawRule(state);
     this.#picture.scrollToStep(state);
   }
 }

@@ -1,8 +1,7 @@
 /**
  * Turns the state of the page into the text below the picture: the caption, what the narrator says,
- * or a remark about a dare. narration.js fits it into its band.
+ * or a remark about a dare. narration.js puts it into its box.
  *
- * @import { Surroundings } from "./narration.js"
  * @import { Line } from "./source/narrator.js"
  * @import { Context } from "./player.js"
  * @import { PageState } from "./state.js"
@@ -28,14 +27,12 @@ export class StoryText {
 
   /**
    * @param {Context} context
-   * @param {HTMLElement} buttons those that appear beside the sentence
-   * @param {Surroundings} surroundings
+   * @param {HTMLElement} buttons those that appear below the sentence
    */
-  constructor({ scene, run }, buttons, surroundings) {
+  constructor({ scene, run }, buttons) {
     this.#scene = scene;
     this.#run = run;
-    this.#narration = new Narration(surroundings);
-    this.#narration.aside.append(buttons);
+    this.#narration = new Narration(buttons);
   }
 
   givesInstructions() {
@@ -67,11 +64,6 @@ export class StoryText {
     const cause = mayHaveCause && writtenSentence(run.beat())?.getAttribute("data-cause");
     if (cause) dataset.cause = cause;
     else delete dataset.cause;
-  }
-
-  /** Fits the text into the room that the rest of the page has left. */
-  fit() {
-    this.#narration.fit();
   }
 
   /**

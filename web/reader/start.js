@@ -12,11 +12,11 @@ import { askWhere, help } from "./panels.js";
 import { preparePaper } from "./paper.js";
 import { recordVisit } from "./progress.js";
 import { watchMouse } from "./quiet.js";
-import { keepPicture } from "./room.js";
 import { say } from "./say.js";
 import { dropCurtain, liftCurtain, nameTheme, switchTheme, toggleFullscreen } from "./screen.js";
 import { startStaying } from "./stay.js";
 import { hereName, hereNumber, inTalk, listenToTalk, present } from "./talk.js";
+import { watchTextBox } from "./text_box.js";
 
 Object.assign(DO, {
   next: () => follow("next"),
@@ -64,7 +64,7 @@ export function start() {
   preparePaper();
   if (hereNumber() >= 0) recordVisit(hereName(), hereNumber() === endsOf(states()).last);
   listenToTalk();
-  keepPicture();
+  watchTextBox();
 
   if (root.dataset.embed === "") startEmbedded();
   root.dataset.ready = "";

@@ -16,7 +16,7 @@ import { followerOf } from "../player/follow.js";
 import { NO_QUESTION } from "../player/games/question.js";
 import { Narration } from "../player/narration.js";
 import { markListing } from "../player/panels/event_marks.js";
-import { chosen, showsRule } from "../reader/tabs.js";
+import { showsRule } from "../reader/tabs.js";
 import { exploreOf } from "./explore.js";
 import { shotAt } from "./film.js";
 import { listenToPicture } from "./input.js";
@@ -56,9 +56,7 @@ export class Page {
       sentenceOf: ({ start, beat }) =>
         sentenceOf(beat ? undefined : shotAt(run.baked, start).line, beat)?.textContent,
     });
-    const arrangementKey = () => `${chosen()} ${this.#rule?.panel.arrangementKey()}`;
-    this.#narration = new Narration({ arrangementKey, question });
-    this.#narration.aside.append(this.#runButtons.offers);
+    this.#narration = new Narration(this.#runButtons.offers);
 
     listenToPicture(film, run, this.#picture.figures);
     startCommands(run, links, {
@@ -87,10 +85,8 @@ export class Page {
     drawVerdicts(view);
     this.#drawExplore();
 
-    // The rest measures the page. A long rule can take room from the text, so the text comes last.
-    this.#narration.fit();
+    // The rest measures the page.
     this.#rule?.draw(this.#picture.figures);
-    if (isRuleOpen) this.#narration.fit();
     this.#follow({ events, look: run.beat() ? view.focus.look : [], isRuleOpen });
   }
 

@@ -1,6 +1,6 @@
 /**
  * Shows the text below the picture: the caption, or the sentence that the build has written for the
- * reader's place. ../player/narration.js fits it into its band.
+ * reader's place. ../player/narration.js puts it into its box.
  *
  * @import { FilmLine } from "../api.js"
  * @import { Narration } from "../player/narration.js"

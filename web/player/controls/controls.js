@@ -51,7 +51,7 @@ export class Controls {
   }
 
   /** The element with the buttons that appear beside the sentence. */
-  besideSentence() {
+  belowSentence() {
     return this.#runButtons.offers;
   }
 

@@ -1,5 +1,5 @@
 /**
- * The buttons of a run: those in the bar and the menu, and those that appear beside the sentence
+ * The buttons of a run: those in the bar and the menu, and those that appear below the sentence
  * once the reader has a run of their own.
  *
  * @import { PageRun } from "../page_run.js"
@@ -29,7 +29,7 @@ function makeButton(name, text, does) {
 export class RunButtons {
   /** Whether the slide lets readers start over. */
   canReset = !control("reset")?.disabled;
-  /** Contains the buttons that belong beside the sentence. */
+  /** Contains the buttons that belong below the sentence. */
   offers = make("div", { class: "offers", lang: find(".controls").lang });
   #run;
   #retry = makeButton("retry", word("retry"), () => DO.reset());

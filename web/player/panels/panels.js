@@ -51,11 +51,6 @@ export class Panels {
     };
   }
 
-  /** A text that changes whenever the panels take more or less of the page. */
-  arrangementKey() {
-    return `${chosen()} ${this.#rule?.arrangementKey()}`;
-  }
-
   /** Takes room for the rule view, or gives it back to the picture. */
   place() {
     this.#rule?.place();
@@ -86,8 +81,8 @@ export class Panels {
     }
   }
 
-  /** Returns whether the rule has changed. @param {PageState} state */
+  /** @param {PageState} state */
   drawRule({ knower }) {
-    return !!this.#rule?.draw(knower);
+    this.#rule?.draw(knower);
   }
 }

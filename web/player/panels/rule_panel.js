@@ -44,11 +44,6 @@ export class RulePanel {
     document.fonts.addEventListener("loadingdone", drawAgain);
   }
 
-  /** A text that changes whenever it takes more or less of the page. */
-  arrangementKey() {
-    return Object.values(this.#arrangement).join();
-  }
-
   /**
    * Opens or closes it. This changes the size of the picture, which is cropped during a story.
    * @type {(isOpen: boolean, isStory: boolean) => void}

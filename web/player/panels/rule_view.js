@@ -58,11 +58,6 @@ export class RuleView {
     return (showsRule() || this.#isEdited) && !this.#isCover;
   }
 
-  /** A text that changes whenever the view takes more or less of the page. */
-  arrangementKey() {
-    return this.#panel.arrangementKey();
-  }
-
   /** Opens or closes the view. This changes the size of the picture. */
   place() {
     this.#panel.place(this.isOpen(), !!this.#story());
@@ -73,14 +68,11 @@ export class RuleView {
     return this.isOpen() ? this.#subject(knower) : undefined;
   }
 
-  /**
-   * Returns whether it has drawn anything, which may have changed the room for the text.
-   * @param {Actor} [knower] the only actor whose events count
-   */
+  /** @param {Actor} [knower] the only actor whose events count */
   draw(knower) {
     if (!this.isOpen()) {
       this.#drawn = [];
-      return false;
+      return;
     }
     const run = this.#run;
     if (this.#asked.now !== run.now) this.#asked.line = 0;
@@ -88,7 +80,7 @@ export class RuleView {
     const isDone = !!event && event.at <= run.now;
 
     const key = [event, isDone, run.without, this.#asked.line, run.position(), run.isMoving];
-    if (key.every((one, nth) => one === this.#drawn[nth])) return false;
+    if (key.every((one, nth) => one === this.#drawn[nth])) return;
     if (!this.#drawn.length) this.#chooseSize();
     this.#drawn = key;
 
@@ -99,7 +91,6 @@ export class RuleView {
       this.#card.mark(event, trace, isDone, isRefused ? this.#explain(event)?.row : undefined);
     } else this.#card.show(hasBegun ? undefined : this.#openingRule());
     this.#panel.fit(this.#listInvolved(event).map(figureOf));
-    return true;
   }
 
   /**

@@ -48,7 +48,8 @@ pub(crate) fn picture_size_css(layout: &Layout, footer: i32) -> String {
     let width = layout.size().width;
     let height = layout.size().height + footer;
     let least = min_legible_size(layout, footer).height;
-    // Copies of earlier players and style sheets read the font size of labels from `--name`.
+    // Copies of earlier players and style sheets read the font size of labels from `--name`, and
+    // the share of the notes from `--with-notes`.
     let label = layout.font().label_font_size();
     format!(
         ".stage{{--ratio:{width}/{height};--least:{least}px;--with-notes:{height}/{}}}\

@@ -9,6 +9,7 @@ use crate::page::course::series::{
 use crate::page::csp::POLICY_PLACEHOLDER;
 use crate::page::player::wire::scene::SceneMode;
 use crate::page::slide::baked::Bakings;
+use crate::page::slide::text_box::TextBox;
 use crate::page::slide::{order, slide_keys};
 use crate::page::templates::Templates;
 use deck::Deck;
@@ -37,8 +38,8 @@ pub(crate) struct PageRenderer<'a> {
     /// The print version of each slide's scene, drawn on first use.
     pub(crate) print_cache: Vec<OnceLock<PrintedScene>>,
     pub(crate) bakings: Bakings,
-    /// What long captions take from each picture, measured on first use.
-    pub(crate) caption_heights: OnceLock<Vec<i32>>,
+    /// The box for the text of each slide with a picture, measured on first use.
+    pub(crate) text_boxes: OnceLock<Vec<Option<TextBox>>>,
     /// The CSS of the slides so far. Many slides have the same.
     css_cache: Mutex<BTreeMap<SlideStyle, Value>>,
     pub(crate) scene_mode: SceneMode,
@@ -127,7 +128,7 @@ impl<'a> PageRenderer<'a> {
             slide_keys: slide_keys::list_slide_keys(&deck.slides),
             print_cache: deck.slides.iter().map(|_| OnceLock::new()).collect(),
             bakings: deck.slides.iter().map(|_| OnceLock::new()).collect(),
-            caption_heights: OnceLock::new(),
+            text_boxes: OnceLock::new(),
             css_cache: Mutex::default(),
             scene_mode: SceneMode::Playing,
         }

@@ -6,8 +6,8 @@
 //! low contrast.
 
 use crate::page::slide::fit;
-use crate::page::slide::long_caption::LongCaption;
 use crate::page::slide::steps::count_text_steps;
+use crate::page::slide::text_box::TextBox;
 use crate::page::templates::built_in::DEFAULT_VALUE_COLOURS;
 use deck::Deck;
 use deck::caption::tree::{Kind, Node, Tree};
@@ -590,9 +590,7 @@ fn warn_about_long_caption(
 ) {
     let caption = &slide.caption;
     let fits = match storyboard {
-        Some(storyboard) => {
-            LongCaption::measure(slide, storyboard).is_none_or(|long| !long.overflows)
-        }
+        Some(storyboard) => !TextBox::measure(slide, storyboard).overflows,
         None => fit::fits_below_headline(caption, !caption.images.figures.is_empty()),
     };
 

@@ -1,5 +1,5 @@
-//! Estimates the largest font sizes at which the headline and the sentences below a picture fit
-//! their boxes on a 1280 by 720 screen, and detects texts that overflow at any size.
+//! Estimates the largest font sizes at which a headline and a row of answers fit a 1280 by 720
+//! screen, and how high a text is. Detects texts that overflow at any size.
 //!
 //! The numbers match `slide.css`, `plain.css` and `text.css` in `templates/style/`. On slides
 //! without a drawn picture, the browser measures the text and picks its size.
@@ -8,6 +8,7 @@ use deck::caption::Caption;
 use deck::caption::tree::{Kind, Node};
 use deck::code::highlight::html_to_plain_text;
 use deck::measure::{TextWidth, WordWidths};
+use deck::slides::Slide;
 use draw::number::count_to_i32;
 
 /// The length of the CSS variable `--unit` on that screen, in pixels.
@@ -32,12 +33,6 @@ const HEADLINE_FONT_SIZE_MAX: i32 = 54;
 /// Headlines have a negative `letter-spacing`, which makes them about 4 % narrower.
 const HEADLINE_WIDTH_PERCENT: i32 = 96;
 
-/// The default font size of sentences below a picture, in pixels.
-const SENTENCE_FONT_SIZE: i32 = 28;
-const SENTENCE_FONT_SIZE_MIN: i32 = SENTENCE_FONT_SIZE - 4;
-/// The largest that a theme may ask for.
-const SENTENCE_FONT_SIZE_MAX: i32 = 40;
-
 /// The smallest font size of answers in a row, in pixels.
 const ANSWER_FONT_SIZE_MIN: i32 = 20;
 const ANSWER_FONT_SIZE_MAX: i32 = 34;
@@ -46,17 +41,10 @@ const ANSWER_PADDING_EM: i32 = 3;
 /// The width of an answer's border and the gap to the next, in pixels.
 const ANSWER_GAP: i32 = 16;
 
-/// The most answers that stand beside a text. Copies of an earlier `answers.css` stack them.
-const BESIDE_ANSWERS_MAX: usize = 3;
-/// Their font size, in pixels.
-const BESIDE_FONT_SIZE: i32 = 21;
-/// The height of the band with a text and answers, in pixels.
-const BAND_HEIGHT: i32 = 140;
-/// The gap between a text and the answers beside it, in pixels.
-const BESIDE_GAP: i32 = 2 * UNIT_PX;
-
 /// The width of a phone without its margins, in pixels.
-const PHONE_WIDTH: i32 = 362;
+pub(crate) const PHONE_WIDTH: i32 = 362;
+/// The font size of a headline there.
+const PHONE_HEADLINE_FONT_SIZE: i32 = 18;
 /// The font size of answers that share a row there, and what each needs besides its text.
 const PHONE_ANSWER_FONT_SIZE: i32 = 15;
 const PHONE_ANSWER_PADDING: i32 = 40;
@@ -124,15 +112,11 @@ pub(crate) fn largest_fitting_headline_size(text: &str) -> i32 {
     })
 }
 
-/// Returns the largest font size at which no sentence is taller than two lines of the default size,
-/// so that the picture has the same position on every slide. It is at most 4 pixels below the
-/// default. Long captions have font sizes of their own.
-pub fn largest_fitting_sentence_size<'a>(sentences: impl Iterator<Item = &'a [Node]>) -> i32 {
-    let sentences: Vec<Vec<TextBlock>> = sentences.map(measure_without_gaps).collect();
-    let two_lines = 2 * (SENTENCE_FONT_SIZE * LINE_HEIGHT_PERCENT / 100);
-    largest_size_where(SENTENCE_FONT_SIZE_MIN, SENTENCE_FONT_SIZE_MAX, |size| {
-        all_fit_in_box(&sentences, SLIDE_WIDTH, two_lines, size)
-    })
+/// Returns the number of lines of a slide's headline on a phone, or of its question if that has more.
+pub(crate) fn count_headline_lines_on_phone(slide: &Slide) -> usize {
+    let count =
+        |text| WordWidths::measure(text).count_wrapped_lines(PHONE_HEADLINE_FONT_SIZE, PHONE_WIDTH);
+    count(slide.heading_text()).max(count(&slide.question.text))
 }
 
 /// Returns the largest font size at which answers fit in one row, or else the smallest.
@@ -144,6 +128,9 @@ pub(crate) fn largest_fitting_answer_size(answers: &[String]) -> i32 {
 
 /// Whether the answers fit in one row on a phone, with at most two lines each.
 pub(crate) fn answers_share_row_on_phone(answers: &[String]) -> bool {
+    if answers.is_empty() {
+        return false;
+    }
     let width = PHONE_WIDTH / count_to_i32(answers.len()) - PHONE_ANSWER_PADDING;
     let fits = |words: &[&str]| {
         TextWidth::measure(&words.join(" ")).bold_at_size(PHONE_ANSWER_FONT_SIZE) <= width
@@ -154,39 +141,44 @@ pub(crate) fn answers_share_row_on_phone(answers: &[String]) -> bool {
     })
 }
 
-/// How texts fit beside a row of answers.
-#[derive(Clone, Copy)]
-pub(crate) struct BesideAnswers {
-    /// Whether two lines are high enough for all of it.
-    pub is_low: bool,
+/// Returns the number of rows that answers take in a band of this width.
+pub(crate) fn count_answer_rows(answers: &[String], width: i32) -> i32 {
+    if answers_share_row_on_phone(answers) {
+        return 1;
+    }
+
+    let font_size = if width > PHONE_WIDTH {
+        ANSWER_FONT_SIZE_MIN
+    } else {
+        PHONE_ANSWER_FONT_SIZE
+    };
+    let (mut n_rows, mut room) = (0, 0);
+    for answer in answers {
+        let needed = row_width(std::slice::from_ref(answer), font_size);
+        if needed > room {
+            n_rows += 1;
+            room = width;
+        }
+        room -= needed;
+    }
+    n_rows
 }
 
-/// Returns how texts fit beside a row of answers, if they do.
-pub(crate) fn fit_beside_answers(texts: &[&[Node]], answers: &[String]) -> Option<BesideAnswers> {
-    if !(1..=BESIDE_ANSWERS_MAX).contains(&answers.len()) {
-        return None;
-    }
-    let width = SLIDE_WIDTH - row_width(answers, BESIDE_FONT_SIZE) - BESIDE_GAP;
-    if width < SLIDE_WIDTH / 3 {
-        return None;
-    }
-
-    let texts: Vec<Vec<TextBlock>> = texts.iter().copied().map(measure_without_gaps).collect();
-    if !all_fit_in_box(&texts, width, BAND_HEIGHT, SENTENCE_FONT_SIZE) {
-        return None;
-    }
-
-    // A third line would take room from the picture.
-    let two_lines = 2 * SENTENCE_FONT_SIZE * LINE_HEIGHT_PERCENT / 100;
-    let is_low = all_fit_in_box(&texts, width, two_lines, SENTENCE_FONT_SIZE);
-    Some(BesideAnswers { is_low })
+/// Returns the height of a line of text.
+pub(crate) fn line_height(font_size: i32) -> i32 {
+    font_size * LINE_HEIGHT_PERCENT / 100
 }
 
-/// Returns the height of a text in a column, or `None` if a table or a line of code is too wide.
-pub(crate) fn text_height(text: &[Node], width: i32, font_size: i32) -> Option<i32> {
+/// Returns the height of a text in a column. A table or a line of code that is too wide counts as
+/// two lines.
+pub fn text_height(text: &[Node], width: i32, font_size: i32) -> i32 {
     let blocks = measure_blocks(text);
     let blocks = blocks.strip_suffix(&[TextBlock::Gap]).unwrap_or(&blocks);
-    total_height_if_width_fits(blocks, width, font_size)
+    let height_of = |block: &TextBlock| {
+        let height = block.height_if_width_fits(width, font_size);
+        height.unwrap_or(2 * line_height(font_size))
+    };
+    blocks.iter().map(height_of).fold(0, i32::saturating_add)
 }
 
 /// Returns the largest font size that fits, or else the smallest.
@@ -202,13 +194,6 @@ fn row_width(answers: &[String], font_size: i32) -> i32 {
         .iter()
         .map(|answer| TextWidth::measure(answer).bold_at_size(font_size) + padding)
         .sum()
-}
-
-/// Whether each of the texts fits on its own.
-fn all_fit_in_box(texts: &[Vec<TextBlock>], width: i32, height: i32, font_size: i32) -> bool {
-    texts
-        .iter()
-        .all(|blocks| fits_in_box(blocks, width, height, font_size))
 }
 
 fn fits_in_box(blocks: &[TextBlock], width: i32, height: i32, font_size: i32) -> bool {
@@ -241,7 +226,7 @@ enum TextBlock {
 impl TextBlock {
     /// Returns the height of the block, or `None` if it is too wide.
     fn height_if_width_fits(&self, width: i32, font_size: i32) -> Option<i32> {
-        let line_height = font_size * LINE_HEIGHT_PERCENT / 100;
+        let line_height = line_height(font_size);
         match self {
             TextBlock::Text(text, depth) => {
                 let indent = depth * font_size * INDENT_PERCENT / 100;
@@ -261,7 +246,7 @@ impl TextBlock {
 }
 
 /// Returns the number of lines after wrapping.
-fn count_lines(text: &WordWidths, width: i32, font_size: i32) -> i32 {
+pub(crate) fn count_lines(text: &WordWidths, width: i32, font_size: i32) -> i32 {
     let lines = text.count_regular_lines(font_size, width * LINE_FILL_PERCENT / 100);
     i32::try_from(lines.max(1)).unwrap_or(SATURATED_COUNT)
 }
@@ -289,8 +274,7 @@ fn table_height_if_width_fits(rows: &[Vec<TextWidth>], width: i32, font_size: i3
     }
 
     // Cells have a padding of 0.25em above and below.
-    let line_height = font_size * LINE_HEIGHT_PERCENT / 100;
-    let row_height = line_height * lines.max(1) + font_size / 2;
+    let row_height = line_height(font_size) * lines.max(1) + font_size / 2;
     let n_rows = i32::try_from(rows.len()).unwrap_or(SATURATED_COUNT);
     Some(n_rows * row_height)
 }
@@ -301,12 +285,6 @@ fn measure_blocks(nodes: &[Node]) -> Vec<TextBlock> {
     measurer.add_nodes(nodes);
     measurer.flush_line();
     measurer.blocks
-}
-
-fn measure_without_gaps(nodes: &[Node]) -> Vec<TextBlock> {
-    let mut blocks = measure_blocks(nodes);
-    blocks.retain(|block| *block != TextBlock::Gap);
-    blocks
 }
 
 #[derive(Default)]

@@ -3,7 +3,8 @@
 //! A page must work when it is sent around alone, so it carries everything that it needs, and no
 //! more. For slide 15 of the Paxos deck, that is:
 //!
-//! - its headline and caption, with the font sizes at which they `fit`;
+//! - its headline and caption, with the size at which the one fits (`fit`) and the room for the
+//!   other (`text_box`);
 //! - the SVG of its scene, and the CSS that rearranges it for other windows (`picture`);
 //! - the style sheets for a slide that plays, but not those for exercises or covers (`style`);
 //! - its runs as a film, and the parts of the replayer that it uses (`baked`); a slide that is not
@@ -24,7 +25,6 @@ mod heading;
 pub(crate) mod homework;
 pub mod link_preview;
 mod listing;
-pub(crate) mod long_caption;
 pub(crate) mod order;
 mod picture;
 mod script;
@@ -33,6 +33,7 @@ pub(crate) mod slide_keys;
 pub(crate) mod steps;
 pub(crate) mod style;
 pub(crate) mod text;
+pub(crate) mod text_box;
 
 use crate::page::context::{
     CastVariant, PageHead, PlayContext, RedirectPage, SlideContext, SlidePageContext,
@@ -184,8 +185,8 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
     fn build_head(self, picture_css: String, is_baked: bool) -> PageHead<'r> {
         let (renderer, slide) = (self.renderer, self.slide);
         let heading = renderer.heading_text(slide);
-        let caption_height = renderer.caption_height(self.index);
-        let text_css = fitting_font_size_css(heading, slide, self.storyboard, caption_height);
+        let text_box = renderer.text_box(self.index);
+        let text_css = fitting_font_size_css(heading, slide, self.storyboard, text_box);
         let style = renderer.slide_css(self.index, is_baked, text_css, picture_css);
 
         let early_script = renderer.templates.scripts.get("first");

@@ -5,9 +5,10 @@ use crate::page::player::wire::exercise::WireExercise;
 use crate::page::player::wire::json::to_non_empty_fields;
 use crate::page::player::wire::scene::name_cast;
 use crate::page::renderer::PageRenderer;
+use crate::page::slide::exercise;
 use crate::page::slide::exercise::ExerciseContext;
 use crate::page::slide::script::Player;
-use crate::page::slide::{exercise, long_caption};
+use crate::page::slide::text_box::{TextBox, measure_text_boxes};
 use crate::page::{
     MEDIA_PORTRAIT, MEDIA_SHORT, MEDIA_SIDE_PANEL, MEDIA_SQUARE, MEDIA_WIDE, MEDIA_ZOOMED, csp,
     embed,
@@ -112,20 +113,25 @@ impl PageRenderer<'_> {
         drawn
     }
 
-    /// Returns the height that long captions take from the picture of a slide.
+    /// Returns the box for the text of a slide, if it has a picture.
+    pub(super) fn text_box(&self, index: usize) -> Option<TextBox> {
+        let measure = || measure_text_boxes(&self.deck.slides, self.storyboards);
+        self.text_boxes.get_or_init(measure)[index].filter(|_| !self.is_cover(index))
+    }
+
+    /// Returns the height that the text takes from the picture of a slide.
     pub(super) fn caption_height(&self, index: usize) -> i32 {
-        let share = || long_caption::share_extra_heights(&self.deck.slides, self.storyboards);
-        self.caption_heights.get_or_init(share)[index]
+        self.text_box(index)
+            .map_or(0, |text_box| text_box.extra_height)
     }
 
     /// Whether the caption of a slide stands beside its picture in a wide window.
     pub(super) fn has_caption_beside(&self, index: usize) -> bool {
-        // A deck's own sheets or player expect the text below the picture.
-        !self.is_cover(index)
-            && !self.templates.has_custom_code
-            && self.storyboards.of_slide(index).is_some_and(|storyboard| {
-                long_caption::stands_beside(&self.deck.slides[index], storyboard)
-            })
+        // A deck's own templates or player expect the text below the picture.
+        !self.templates.has_custom_code
+            && self
+                .text_box(index)
+                .is_some_and(|text_box| text_box.is_beside)
     }
 
     /// Draws the later moment on which a slide opens: the poster of a cover, or a story's preview.
@@ -229,9 +235,7 @@ fn responsive_layout_css(picture: &SlidePicture, is_cover: bool, plays: bool) ->
         wide, beside, tall, ..
     } = picture;
     let beside_css = select_layout_css("beside", &beside.style);
-    // The sentence below it has to know how much of a phone is left.
-    let least = format!(".under{{--picture-least:{}px}}", tall.size_min.height);
-    let tall_css = select_layout_css("tall", &tall.style) + &least;
+    let tall_css = select_layout_css("tall", &tall.style);
 
     // A cover never has room for the wide layout.
     let wide_breakpoint = if is_cover {

@@ -1,0 +1,340 @@
+//! Decides, for a slide with a picture, how large its text is and how much room that gets.
+//!
+//! The text has a box in a band below the picture, above a row of buttons. The band is as high as
+//! the fullest moment of the slide needs, so that the picture holds still during a run. For a
+//! story, that may be a sentence of two lines with the answers to its question.
+//!
+//! The text is large, unless a long caption would then leave the picture too little room. If even
+//! the small size does that, the caption stands beside the picture in a wide window. Whatever is
+//! still too long scrolls. `templates/style/pictured.css` lays the slide out with these numbers.
+
+use crate::page::slide::fit::{self, SLIDE_WIDTH};
+use crate::page::slide::text::visible_blocks;
+use deck::caption::tree::Kind;
+use deck::code::highlight::html_to_plain_text;
+use deck::measure::WordWidths;
+use deck::slides::Slide;
+use draw::layout::viewport::{BESIDE_PANEL, Viewport, WIDE};
+use draw::number::format_two_decimals_max;
+use draw::storyboard::{Storyboard, Storyboards};
+use scene::Scene;
+use scene::play::Play;
+
+/// A caption with more words stays in view during a run. A shorter one gives way to the sentences.
+pub(crate) const BRIEF_WORDS_MAX: usize = 25;
+
+/// The height of the band on most wide slides: three lines, or two and a row of buttons.
+const USUAL_BAND_HEIGHT: i32 = 114;
+/// The most that a picture gives up for a higher band, which leaves room for three rows of actors.
+const EXTRA_HEIGHT_MAX: i32 = 170;
+/// A caption in large type does not make the values in a picture smaller than this.
+const VALUE_SIZE_MIN: i32 = 22;
+/// The width of a line of 100 characters, in multiples of the font size.
+const LINE_WIDTH_MAX_EM: i32 = 52;
+
+/// The width of a picture above a caption and beside it, in a laptop's window of 1366 by 650. That
+/// is where letters get smallest.
+const LAPTOP_PICTURE_WIDTHS: [i32; 2] = [1040, 788];
+/// The size of the text's box beside a picture.
+const BESIDE_WIDTH: i32 = 400;
+const BESIDE_HEIGHT: i32 = 550;
+
+/// A typical window of one of the three shapes, in pixels.
+#[derive(Clone, Copy)]
+struct Window {
+    /// The name of its shape in the style sheet.
+    shape: &'static str,
+    /// The width of the band.
+    width: i32,
+    large_font_size: i32,
+    small_font_size: i32,
+    /// The height of a row of buttons.
+    row_height: i32,
+    /// The number of lines for a sentence that is not known in advance, such as an ending.
+    n_sentence_lines: i32,
+}
+
+/// 1280 by 720.
+const WIDE_WINDOW: Window = Window {
+    shape: "wide",
+    width: SLIDE_WIDTH,
+    large_font_size: 24,
+    small_font_size: 17,
+    row_height: 44,
+    n_sentence_lines: 2,
+};
+/// A little narrower than 1024 by 768, because a tablet has shorter lines.
+const SQUARE_WINDOW: Window = Window {
+    shape: "square",
+    width: 864,
+    row_height: 48,
+    ..WIDE_WINDOW
+};
+/// 390 by 664. No text is smaller than 16 pixels.
+const TALL_WINDOW: Window = Window {
+    shape: "tall",
+    width: fit::PHONE_WIDTH,
+    large_font_size: 16,
+    small_font_size: 16,
+    row_height: 48,
+    n_sentence_lines: 3,
+};
+const WINDOWS: [Window; 3] = [WIDE_WINDOW, SQUARE_WINDOW, TALL_WINDOW];
+
+/// The two sizes of text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum TextSize {
+    Large,
+    Small,
+}
+
+/// The size of a slide's text, and the room that it gets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct TextBox {
+    size: TextSize,
+    /// The height of the band in each of the [`WINDOWS`].
+    band_heights: [i32; 3],
+    /// The number of lines of the headline on a phone.
+    n_headline_lines: usize,
+    /// The height that the band takes from the picture in a wide window.
+    pub extra_height: i32,
+    /// Whether the text stands beside the picture in a wide window.
+    pub is_beside: bool,
+    /// Whether readers have to scroll through the caption even there.
+    pub overflows: bool,
+}
+
+/// Returns the box of each slide that has a picture. Neighbours that share a layout get the same
+/// heights, so that the length of a text moves no actor.
+pub(crate) fn measure_text_boxes(
+    slides: &[Slide],
+    storyboards: &Storyboards<'_>,
+) -> Vec<Option<TextBox>> {
+    let indices: Vec<usize> = (0..slides.len()).collect();
+    let are_neighbours = |one: &usize, next: &usize| {
+        let cast_of = |index: usize| {
+            let shared = storyboards.of_slide(index).filter(|it| it.has_neighbours());
+            shared.map(|storyboard| storyboard.scene().picture.cast().role_sizes())
+        };
+        cast_of(*one).is_some() && cast_of(*one) == cast_of(*next)
+    };
+
+    let mut all = Vec::new();
+    for group in indices.chunk_by(are_neighbours) {
+        let measure = |index: &usize| {
+            let storyboard = storyboards.of_slide(*index)?;
+            Some(TextBox::measure(&slides[*index], storyboard))
+        };
+        let boxes: Vec<Option<TextBox>> = group.iter().map(measure).collect();
+        for own in &boxes {
+            all.push(own.map(|own| boxes.iter().flatten().fold(own, TextBox::with_room_for)));
+        }
+    }
+    all
+}
+
+impl TextBox {
+    /// Measures the box of one slide, regardless of its neighbours.
+    pub fn measure(slide: &Slide, storyboard: &Storyboard<'_>) -> TextBox {
+        let texts = Texts::new(slide, storyboard.scene());
+        let large = TextBox::with_size(TextSize::Large, &texts, storyboard);
+        if !texts.is_caption_long || large.leaves_room_for(storyboard) {
+            return large;
+        }
+
+        let small = TextBox::with_size(TextSize::Small, &texts, storyboard);
+        let font_size = WIDE_WINDOW.small_font_size;
+        let fits_beside = texts.caption_height(BESIDE_WIDTH, font_size) <= BESIDE_HEIGHT;
+        let needs_room = !small.leaves_room_for(storyboard);
+        if needs_room && fits_beside && small.is_picture_larger_beside(storyboard) {
+            return TextBox {
+                is_beside: true,
+                ..small
+            };
+        }
+
+        let width = font_size * LINE_WIDTH_MAX_EM;
+        TextBox {
+            overflows: texts.caption_height(width, font_size) > small.band_heights[0],
+            ..small
+        }
+    }
+
+    /// Returns the CSS rule that tells `pictured.css` about it.
+    pub fn to_css(self) -> String {
+        let ratio =
+            |part: i32, whole: i32| format_two_decimals_max(f64::from(part) / f64::from(whole));
+        let mut properties = format!("--headline-lines:{}", self.n_headline_lines);
+        for (window, height) in WINDOWS.iter().zip(self.band_heights) {
+            let height = ratio(height, window.large_font_size);
+            properties += &format!(";--{}-band:{height}", window.shape);
+        }
+        if self.size == TextSize::Small {
+            let scale = ratio(WIDE_WINDOW.small_font_size, WIDE_WINDOW.large_font_size);
+            properties += &format!(";--text-scale:{scale}");
+        }
+        format!("main{{{properties}}}")
+    }
+
+    fn with_size(size: TextSize, texts: &Texts<'_>, storyboard: &Storyboard<'_>) -> TextBox {
+        let mut band_heights = WINDOWS.map(|window| texts.band_height(window, size));
+
+        // The layout of the picture has already left room for rows of controls. That of the numbers
+        // is above the picture.
+        let has_numbers = |play: &Play| !play.numbers().is_empty();
+        let n_rows_above = i32::from(storyboard.scene().play().is_some_and(has_numbers));
+        let n_rows = storyboard.count_control_rows() - n_rows_above;
+        let free_height = USUAL_BAND_HEIGHT + n_rows * WIDE.control_row_height;
+        band_heights[0] = band_heights[0].clamp(USUAL_BAND_HEIGHT, free_height + EXTRA_HEIGHT_MAX);
+
+        TextBox {
+            size,
+            band_heights,
+            n_headline_lines: fit::count_headline_lines_on_phone(texts.slide),
+            extra_height: (band_heights[0] - free_height).max(0),
+            is_beside: false,
+            overflows: false,
+        }
+    }
+
+    /// Returns it with as much room as a neighbour has, if that is more.
+    fn with_room_for(mut self, neighbour: &TextBox) -> TextBox {
+        for (height, other) in self.band_heights.iter_mut().zip(neighbour.band_heights) {
+            *height = other.max(*height);
+        }
+        self.n_headline_lines = self.n_headline_lines.max(neighbour.n_headline_lines);
+        self.extra_height = self.extra_height.max(neighbour.extra_height);
+        self
+    }
+
+    /// The room for the picture above the band.
+    fn viewport(self) -> Viewport {
+        Viewport {
+            height: WIDE.height - self.extra_height,
+            ..WIDE
+        }
+    }
+
+    /// Whether the picture keeps its size above the band, or at least is easy to read in a room.
+    fn leaves_room_for(self, storyboard: &Storyboard<'_>) -> bool {
+        let value_size_in = |viewport| value_size(storyboard, viewport, WIDE.width);
+        self.extra_height < EXTRA_HEIGHT_MAX
+            && value_size_in(self.viewport()) >= VALUE_SIZE_MIN.min(value_size_in(WIDE))
+    }
+
+    /// A picture that has neighbours must stay in its place, and answers need the whole width.
+    fn is_picture_larger_beside(self, storyboard: &Storyboard<'_>) -> bool {
+        let [above, beside] = LAPTOP_PICTURE_WIDTHS;
+        !storyboard.has_neighbours()
+            && storyboard.count_control_rows() == 0
+            && storyboard.scene().parsed.exercise().is_none()
+            && value_size(storyboard, BESIDE_PANEL, beside)
+                > value_size(storyboard, self.viewport(), above)
+    }
+}
+
+/// Returns the font size of the values in a picture that is scaled to this width.
+fn value_size(storyboard: &Storyboard<'_>, viewport: Viewport, width: i32) -> i32 {
+    let layout = storyboard.layout(viewport);
+    layout.font().value_size * width / layout.size().width
+}
+
+/// All that a slide shows below its picture at one time or another.
+struct Texts<'a> {
+    slide: &'a Slide,
+    scene: &'a Scene,
+    is_caption_long: bool,
+    answers: Vec<String>,
+}
+
+impl<'a> Texts<'a> {
+    fn new(slide: &'a Slide, scene: &'a Scene) -> Texts<'a> {
+        let answers = scene.answers_on(slide).iter();
+        Texts {
+            slide,
+            scene,
+            is_caption_long: slide.caption.text.split_whitespace().count() > BRIEF_WORDS_MAX,
+            answers: answers
+                .map(|answer| html_to_plain_text(&answer.html))
+                .collect(),
+        }
+    }
+
+    fn caption_height(&self, width: i32, font_size: i32) -> i32 {
+        fit::text_height(visible_blocks(self.slide), width, font_size)
+    }
+
+    /// Returns the height of the band at the fullest moment.
+    fn band_height(&self, window: Window, size: TextSize) -> i32 {
+        let font_size = match size {
+            TextSize::Large => window.large_font_size,
+            TextSize::Small => window.small_font_size,
+        };
+        let width = window.width.min(font_size * LINE_WIDTH_MAX_EM);
+        let padding = font_size / 3;
+
+        let caption = self.caption_height(width, font_size);
+        let fullest = if self.scene.parsed.exercise().is_some() {
+            caption.max(self.reason_height(width, font_size))
+        } else {
+            self.fullest_height_of_run(window, width, font_size)
+        };
+        padding + fullest.max(caption)
+    }
+
+    /// Returns the height of the longest explanation in an exercise.
+    fn reason_height(&self, width: i32, font_size: i32) -> i32 {
+        let variants = self.scene.exercise_variants().iter();
+        let heights = variants.flat_map(|variant| &variant.parts).map(|part| {
+            // It follows a verdict of about this length, and the name of its part.
+            let html = format!("Not quite: 2 of 3. {}: {}", part.label, part.reason);
+            fit::line_height(font_size)
+                * fit::count_lines(
+                    &WordWidths::measure(&html_to_plain_text(&html)),
+                    width,
+                    font_size,
+                )
+        });
+        heights.max().unwrap_or(0)
+    }
+
+    /// Returns the height of the text and the buttons at the opening, after a sentence of the story,
+    /// or at the end of a reader's own run, whichever is greatest.
+    fn fullest_height_of_run(&self, window: Window, width: i32, font_size: i32) -> i32 {
+        let Some(run) = &self.scene.run else { return 0 };
+        let play = &run.play;
+        let line = fit::line_height(font_size);
+        let caption = self.caption_height(width, font_size);
+        let answers = window.row_height * fit::count_answer_rows(&self.answers, window.width);
+        let has_buttons = !play.controls().buttons.is_empty() || play.search().is_dare();
+        let buttons = window.row_height * i32::from(has_buttons);
+
+        // A long caption stays above the sentences. Of a short one, the instruction stays below.
+        let is_small = |kind: &Kind| *kind == Kind::Styled("small");
+        let (kept, instruction) = if self.is_caption_long {
+            (caption + font_size / 4, 0)
+        } else {
+            (0, line * i32::from(self.slide.caption.tree.has(is_small)))
+        };
+
+        let asking = self.scene.picture.options().ask.unwrap_or(0);
+        let mut fullest = caption + if asking == 0 { answers } else { 0 };
+        let beats = &play.story().beats;
+        for (number, beat) in (1..).zip(beats) {
+            let sentence = match run.texts.sentence_of(beat) {
+                Some(sentence) => fit::text_height(&sentence.tree.0, width, font_size),
+                None => line * fit::count_lines(&WordWidths::measure(&beat.text), width, font_size),
+            };
+            let shows_answers = answers > 0 && (number == asking || number == beats.len());
+            let below = if shows_answers { answers } else { instruction };
+            fullest = fullest.max(kept + sentence + below);
+        }
+        if !play.controls().is_guided && !play.is_scripted() {
+            // Most endings are shorter. A long caption can scroll by a line for the others.
+            let n_lines = window.n_sentence_lines - i32::from(self.is_caption_long);
+            let ending = n_lines * line + window.row_height;
+            fullest = fullest.max(kept + ending);
+        }
+        fullest + buttons
+    }
+}
