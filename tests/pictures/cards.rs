@@ -226,13 +226,19 @@ fn bare_shapes_are_centred_although_a_neighbour_has_cards() {
 
 #[test]
 fn slides_that_present_one_role_each_are_centred_and_have_names_beside_values() {
-    let scenes = ["roles", "proposers", "acceptors", "learners"].map(|name| {
-        let mut scenes = shared_content("paxos").scenes.iter();
-        scenes
-            .find(|scene| scene.parsed.name == name)
-            .expect("it exists")
-            .clone()
-    });
+    let cast = "cast = { proposer = 3, acceptor = 3, learner = 3 }";
+    let mut scenes = format!("[scene.roles]\n{cast}\n");
+    for (role, register) in [
+        ("proposer", "request"),
+        ("acceptor", "voted for"),
+        ("learner", "applies"),
+    ] {
+        scenes += &format!(
+            "[scene.{role}]\n{cast}\nlit = [\"{role}\"]\n\
+             registers.{role} = {{ \"{register}\" = \"add 10\" }}\n"
+        );
+    }
+    let scenes = parse_scenes(&scenes);
 
     let mut places = Vec::new();
     for layout in arrange_neighbours(&scenes, WIDE) {
