@@ -2,6 +2,7 @@
 
 pub mod dares;
 pub mod exercises;
+pub mod fitting;
 pub mod guesses;
 
 in_engine! { chromium, CHROMIUM:
@@ -13,6 +14,8 @@ in_engine! { chromium, CHROMIUM:
     dares::long_menu_stands_beside_its_actor,
     exercises::exercise_is_answered_in_the_picture,
     exercises::values_are_typed_on_time_lines,
+    fitting::band_has_room_on_a_phone,
+    fitting::games_and_exercises_leave_the_picture_its_room,
     guesses::guess_stays_on_its_slide,
     guesses::guess_is_marked_when_the_story_ends,
 }

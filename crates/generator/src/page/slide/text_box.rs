@@ -9,13 +9,14 @@
 //! still too long scrolls. `templates/style/pictured.css` lays the slide out with these numbers.
 
 use crate::page::slide::fit::{self, SLIDE_WIDTH};
+use crate::page::slide::sentences::list_earlier_violations;
 use crate::page::slide::text::visible_blocks;
 use deck::caption::tree::Kind;
 use deck::code::highlight::html_to_plain_text;
 use deck::measure::WordWidths;
 use deck::slides::Slide;
 use draw::layout::viewport::{BESIDE_PANEL, Viewport, WIDE};
-use draw::number::format_two_decimals_max;
+use draw::number::{count_to_i32, format_two_decimals_max};
 use draw::storyboard::{Storyboard, Storyboards};
 use scene::Scene;
 use scene::play::Play;
@@ -38,6 +39,11 @@ const LAPTOP_PICTURE_WIDTHS: [i32; 2] = [1040, 788];
 /// The size of the text's box beside a picture.
 const BESIDE_WIDTH: i32 = 400;
 const BESIDE_HEIGHT: i32 = 550;
+
+/// What the controls of a dare and of homework take from the text in a wide window, where they
+/// stand beside it.
+const DARE_WIDTH: i32 = 250;
+const HOMEWORK_WIDTH: i32 = 450;
 
 /// A typical window of one of the three shapes, in pixels.
 #[derive(Clone, Copy)]
@@ -104,8 +110,8 @@ pub(crate) struct TextBox {
     pub overflows: bool,
 }
 
-/// Returns the box of each slide that has a picture. Neighbours that share a layout get the same
-/// heights, so that the length of a text moves no actor.
+/// Returns the box of each slide that has a picture. Neighbours that share a scene or a layout get
+/// the same heights, so that the length of a text moves no actor.
 pub(crate) fn measure_text_boxes(
     slides: &[Slide],
     storyboards: &Storyboards<'_>,
@@ -116,7 +122,10 @@ pub(crate) fn measure_text_boxes(
             let shared = storyboards.of_slide(index).filter(|it| it.has_neighbours());
             shared.map(|storyboard| storyboard.scene().picture.cast().role_sizes())
         };
-        cast_of(*one).is_some() && cast_of(*one) == cast_of(*next)
+        let scene_of = |index: usize| storyboards.of_slide(index).map(Storyboard::scene);
+        let scenes = scene_of(*one).zip(scene_of(*next));
+        scenes.is_some_and(|(one, next)| std::ptr::eq(one, next))
+            || cast_of(*one).is_some() && cast_of(*one) == cast_of(*next)
     };
 
     let mut all = Vec::new();
@@ -126,8 +135,9 @@ pub(crate) fn measure_text_boxes(
             Some(TextBox::measure(&slides[*index], storyboard))
         };
         let boxes: Vec<Option<TextBox>> = group.iter().map(measure).collect();
+        let below = boxes.iter().flatten().filter(|it| !it.is_beside);
         for own in &boxes {
-            all.push(own.map(|own| boxes.iter().flatten().fold(own, TextBox::with_room_for)));
+            all.push(own.map(|own| below.clone().fold(own, TextBox::with_room_for)));
         }
     }
     all
@@ -239,6 +249,14 @@ fn value_size(storyboard: &Storyboard<'_>, viewport: Viewport, width: i32) -> i3
     layout.font().value_size * width / layout.size().width
 }
 
+/// Returns the height of the sentence that broke a claim, which stays above the later ones in
+/// smaller, bold type.
+fn cause_height(cause: &str, width: i32, font_size: i32) -> i32 {
+    let font_size = (font_size * 85 / 100).max(14);
+    let n_lines = WordWidths::measure(&format!("✕ {cause}")).count_wrapped_lines(font_size, width);
+    fit::line_height(font_size) * count_to_i32(n_lines)
+}
+
 /// All that a slide shows below its picture at one time or another.
 struct Texts<'a> {
     slide: &'a Slide,
@@ -270,24 +288,40 @@ impl<'a> Texts<'a> {
             TextSize::Large => window.large_font_size,
             TextSize::Small => window.small_font_size,
         };
-        let width = window.width.min(font_size * LINE_WIDTH_MAX_EM);
+        let (game_width, game_height) = self.room_for_game(window);
+        let width = (window.width - game_width).min(font_size * LINE_WIDTH_MAX_EM);
         let padding = font_size / 3;
 
         let caption = self.caption_height(width, font_size);
         let fullest = if self.scene.parsed.exercise().is_some() {
-            caption.max(self.reason_height(width, font_size))
+            caption.max(self.reason_height(width, font_size)) + window.row_height
         } else {
             self.fullest_height_of_run(window, width, font_size)
         };
-        padding + fullest.max(caption)
+        padding + fullest.max(caption) + game_height
+    }
+
+    /// Returns the width and the height that the controls of a game take from the text.
+    fn room_for_game(&self, window: Window) -> (i32, i32) {
+        let (width, n_rows) = match self.scene.play() {
+            Some(play) if play.homework().is_some() => (HOMEWORK_WIDTH, 2),
+            Some(play) if play.search().is_dare() => (DARE_WIDTH, 1),
+            _ => (0, 0),
+        };
+        if window.width == WIDE_WINDOW.width {
+            (width, 0)
+        } else {
+            (0, n_rows * window.row_height)
+        }
     }
 
     /// Returns the height of the longest explanation in an exercise.
     fn reason_height(&self, width: i32, font_size: i32) -> i32 {
         let variants = self.scene.exercise_variants().iter();
         let heights = variants.flat_map(|variant| &variant.parts).map(|part| {
-            // It follows a verdict of about this length, and the name of its part.
-            let html = format!("Not quite: 2 of 3. {}: {}", part.label, part.reason);
+            // A verdict, the solution and a hint of about these lengths surround it.
+            let (label, reason) = (&part.label, &part.reason);
+            let html = format!("✕ Not quite. {label}: Yes. {reason} Select another for more.");
             fit::line_height(font_size)
                 * fit::count_lines(
                     &WordWidths::measure(&html_to_plain_text(&html)),
@@ -306,7 +340,7 @@ impl<'a> Texts<'a> {
         let line = fit::line_height(font_size);
         let caption = self.caption_height(width, font_size);
         let answers = window.row_height * fit::count_answer_rows(&self.answers, window.width);
-        let has_buttons = !play.controls().buttons.is_empty() || play.search().is_dare();
+        let has_buttons = !play.controls().buttons.is_empty();
         let buttons = window.row_height * i32::from(has_buttons);
 
         // A long caption stays above the sentences. Of a short one, the instruction stays below.
@@ -320,14 +354,22 @@ impl<'a> Texts<'a> {
         let asking = self.scene.picture.options().ask.unwrap_or(0);
         let mut fullest = caption + if asking == 0 { answers } else { 0 };
         let beats = &play.story().beats;
-        for (number, beat) in (1..).zip(beats) {
+        let causes = list_earlier_violations(play.story());
+        let verdicts = line * i32::from(play.displayed_judge_claims().next().is_some());
+        for ((number, beat), cause) in (1..).zip(beats).zip(causes) {
             let sentence = match run.texts.sentence_of(beat) {
                 Some(sentence) => fit::text_height(&sentence.tree.0, width, font_size),
                 None => line * fit::count_lines(&WordWidths::measure(&beat.text), width, font_size),
             };
             let shows_answers = answers > 0 && (number == asking || number == beats.len());
-            let below = if shows_answers { answers } else { instruction };
-            fullest = fullest.max(kept + sentence + below);
+            let besides = if shows_answers {
+                answers
+            } else if cause.is_empty() {
+                instruction.max(verdicts)
+            } else {
+                cause_height(&cause, width, font_size) + verdicts
+            };
+            fullest = fullest.max(kept + sentence + besides);
         }
         if !play.controls().is_guided && !play.is_scripted() {
             // Most endings are shorter. A long caption can scroll by a line for the others.
