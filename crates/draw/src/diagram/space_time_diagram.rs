@@ -288,6 +288,11 @@ impl<'a> SpaceTimeDiagram<'a> {
             .unwrap_or(self.height)
     }
 
+    /// Returns its width on a screen. A sheet of paper stretches it, unless styles are blocked.
+    fn screen_width(&self) -> i32 {
+        WIDTH.max(LANE_WIDTH_MIN * i32::from(self.play.cluster().actor_count()))
+    }
+
     /// Returns the middle of an actor's equal share of the width.
     fn lane_x(&self, actor: Actor) -> i32 {
         let index = self.roster.position(actor);
@@ -303,7 +308,7 @@ impl<'a> SpaceTimeDiagram<'a> {
     fn draw_actor_name_header(&self, looks: &RoleLooks, services: Option<&Picture>) -> String {
         let mut svg = SVG::new()
             .set("class", "names")
-            .set("width", self.width)
+            .set("width", self.screen_width())
             .set("viewBox", format!("0 0 {} {HEADER_HEIGHT}", self.width))
             .set("aria-hidden", "true");
 
@@ -356,7 +361,7 @@ impl<'a> SpaceTimeDiagram<'a> {
         let view = format!("0 {start} {} {}", self.width, end - start);
         SVG::new()
             .set("class", "lanes")
-            .set("width", self.width)
+            .set("width", self.screen_width())
             .set("viewBox", view)
             .set("role", "img")
             .set("aria-label", self.play.words().text("diagram_described"))
