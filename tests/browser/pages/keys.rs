@@ -264,9 +264,9 @@ pub async fn full_screen_persists_across_slides(browser: &mut Browser) {
 /// The chosen theme is kept on the next page, and after a visit to the overview.
 pub async fn theme_persists_across_pages(browser: &mut Browser) {
     browser
-        .open(&file_url(browser.shipped_deck_dir(), "9.html"))
+        .open(&file_url(browser.shipped_deck_dir(), "10.html"))
         .await;
-    browser.wait_for_slide(9).await;
+    browser.wait_for_slide(10).await;
     let paper = "getComputedStyle(document.documentElement).backgroundColor";
     let light = browser.eval(paper).await;
     assert_eq!(browser.text_content("[data-do=theme]").await, "Dark theme");
@@ -277,7 +277,7 @@ pub async fn theme_persists_across_pages(browser: &mut Browser) {
     let dark = browser.eval(paper).await;
     assert_ne!(light, dark);
     browser.click("nav a[rel=next]").await;
-    browser.wait_for_slide(10).await;
+    browser.wait_for_slide(11).await;
     assert_eq!(browser.eval(paper).await, dark);
     assert_eq!(browser.text_content("[data-do=theme]").await, "Light theme");
     browser.click("[popovertarget=menu]").await;
@@ -290,19 +290,18 @@ pub async fn theme_persists_across_pages(browser: &mut Browser) {
 /// scrubber does not.
 pub async fn swipes_go_forward_and_back(browser: &mut Browser) {
     browser
-        .open(&file_url(browser.shipped_deck_dir(), "12.html"))
+        .open(&file_url(browser.shipped_deck_dir(), "10.html"))
         .await;
-    browser.wait_for_slide(12).await;
+    browser.wait_for_slide(10).await;
     let time = "document.querySelector('[data-do=scrubber]')";
     let body = "document.body";
     for (on, from, to, expected, beat) in [
-        (body, 300, 100, 13, 0),
-        (body, 200, 180, 13, 0),
-        (body, 300, 100, 14, 0),
-        (body, 300, 100, 14, 1),
-        (time, 300, 100, 14, 1),
-        (body, 100, 300, 14, 0),
-        (body, 100, 300, 13, 0),
+        (body, 300, 100, 11, 0),
+        (body, 200, 180, 11, 0),
+        (body, 300, 100, 11, 1),
+        (time, 300, 100, 11, 1),
+        (body, 100, 300, 11, 0),
+        (body, 100, 300, 10, 0),
     ] {
         browser
             .eval(&format!(

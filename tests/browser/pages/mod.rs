@@ -1,6 +1,8 @@
 //! Tests the pages of a deck, apart from their pictures.
 
 pub mod accessibility;
+mod code_blocks;
+mod copied_templates;
 pub mod errors;
 mod first_animations;
 pub mod keys;
@@ -16,6 +18,10 @@ pub mod viewers;
 
 in_engine! { chromium, CHROMIUM:
     accessibility::shipped_deck_passes_axe,
+    code_blocks::code_never_widens_a_page,
+    code_blocks::code_on_paper_is_small_and_keeps_its_indent,
+    copied_templates::deck_with_an_earlier_slide_css_plays,
+    copied_templates::deck_with_all_earlier_templates_plays,
     errors::page_errors_are_detected,
     first_animations::long_diagram_scrolls_to_each_new_message,
     first_animations::text_beside_a_diagram_keeps_its_size,
@@ -46,7 +52,8 @@ in_engine! { chromium, CHROMIUM:
     page_layout::slide_is_printed_with_its_story,
     page_layout::photos_on_handouts_cover_nothing,
     page_layout::footer_covers_nothing,
-    room::phone_shows_actors_at_an_ending_and_points_to_answers,
+    room::phone_shows_actors_at_an_ending_and_all_answers,
+    room::text_keeps_its_size_in_a_box_that_scrolls,
     room::phone_shows_all_of_a_paxos_slide,
     room::long_caption_remains_the_main_text,
     room::summary_that_begins_with_a_list_fills_the_slide,
@@ -83,6 +90,7 @@ in_other_engines! {
     keys::full_screen_persists_across_slides,
     keys::theme_persists_across_pages,
     navigation::links_and_keys_reach_every_slide,
+    room::text_keeps_its_size_in_a_box_that_scrolls,
     slide_layout::embedded_slide_shows_only_picture_and_controls,
     slide_layout::slide_works_in_an_initially_hidden_frame,
     slow_loading::quick_keys_wait_for_slow_pages,

@@ -1,16 +1,21 @@
 //! Tests how a picture and its texts share the small windows of a phone and a laptop.
 
 use crate::player::runs::{click_actor, seek_to_end, select_tab};
+use fantoccini::key::Key;
 use serde_json::json;
 use std::path::Path;
-use support::browser::decks::{HEADER, build_with_settings, build_with_table, slide_url};
+use support::browser::decks::{
+    HEADER, build_with_protocols, build_with_settings, build_with_table, file_url, slide_url,
+};
 use support::browser::engine::Browser;
+
+const SINGLE: &str = include_str!("../../../content/protocols/single.protocol");
 
 const HAS_MARGIN: &str =
     "innerHeight - document.querySelector('nav').getBoundingClientRect().bottom > 9";
 
-/// An ending covers no actor, and a mark leads to the answers that are out of sight.
-pub async fn phone_shows_actors_at_an_ending_and_points_to_answers(browser: &mut Browser) {
+/// An ending covers no actor, and the answers stay in view above a picture that scrolls.
+pub async fn phone_shows_actors_at_an_ending_and_all_answers(browser: &mut Browser) {
     browser.set_viewport(390, 664).await;
     open(browser, browser.shipped_deck_dir(), 23).await;
     for actor in ["client 1", "acceptor 1", "acceptor 2"] {
@@ -22,15 +27,69 @@ pub async fn phone_shows_actors_at_an_ending_and_points_to_answers(browser: &mut
     browser.wait_for(is_uncovered).await;
     browser.wait_for(HAS_MARGIN).await;
 
-    // In a lower window, even one row of answers is out of sight.
     browser.set_viewport(390, 560).await;
     open(browser, browser.shipped_deck_dir(), 5).await;
-    let bar = "document.querySelector('.controls')";
-    browser
-        .wait_for(&format!("/C$/.test({bar}.dataset.below)"))
-        .await;
-    browser.eval(&format!("({bar}.click(), true)")).await;
-    browser.wait_for(&format!("!{bar}.dataset.below")).await;
+    browser.wait_for(&are_in_view(".guess button")).await;
+}
+
+/// A slide has one size of text. Its sentence is in view, its buttons are below the box, and a box
+/// that scrolls shows that, and lets a keyboard in and a clicker out.
+pub async fn text_keeps_its_size_in_a_box_that_scrolls(browser: &mut Browser) {
+    let caption = "Every replica applies the same requests in the same order. ".repeat(30);
+    let slides = format!("title\tsubtitle\tscene\nLong\t{caption}\tpay\nEnd\tThat is all.\t\n");
+    let scenes = "[scene.pay]\nprotocol = \"single\"\ncast = { client = 1, server = 1 }\n\
+        buttons = [{ say = \"Pay\", do = [\"client 1\"] }]\n\
+        story = [{ say = \"The client pays.\", do = \"client 1\", until = \"rest\" }]\n";
+    let name = format!("text-box-{}", browser.needs_error_listener());
+    let deck = build_with_protocols(&name, &slides, scenes, &[("single", SINGLE)], &[]);
+    let find = |selector: &str| format!("document.querySelector('{selector}')");
+    let (text, sentence) = (find(".said"), find("[role=status]"));
+    let size = format!("getComputedStyle({sentence}).fontSize");
+    let are_in_order =
+        "((boxes) => boxes.slice(1).every((box, nth) => boxes[nth].bottom < box.top + 1))(
+        ['h1', '.said', '.buttons button', '.controls']
+            .map((it) => document.querySelector(it).getBoundingClientRect()))";
+
+    for (width, height) in [(1366, 650), (844, 390), (390, 664)] {
+        browser.set_viewport(width, height).await;
+        browser.open("about:blank").await;
+        browser.open(&file_url(&deck, "index.html")).await;
+        browser.wait_for_slide(1).await;
+        browser.wait_for(are_in_order).await;
+        let before = browser.eval(&size).await;
+
+        browser.click(".buttons button").await;
+        browser.find_element(".under.running").await;
+        browser.wait_for(&are_in_view("[role=status]")).await;
+        assert_eq!(browser.eval(&size).await, before, "at {width}");
+    }
+
+    browser.open("about:blank").await;
+    browser.open(&file_url(&deck, "index.html")).await;
+    browser.wait_for_slide(1).await;
+    let fades = format!(
+        "((style) => /gradient/.test(style.maskImage || style.webkitMaskImage)
+            && style.getPropertyValue('--is-below') === '1')(getComputedStyle({text}))"
+    );
+    browser.wait_for(&fades).await;
+    let focus = format!("({text}.focus(), {text}.tabIndex)");
+    assert_eq!(browser.eval(&focus).await, 0);
+
+    let page_down = char::from(Key::PageDown).to_string();
+    browser.press_keys(&page_down).await;
+    browser.wait_for(&format!("{text}.scrollTop > 0")).await;
+    assert_eq!(browser.eval(&format!("!{}", find(".running"))).await, true);
+
+    // Engines scroll smoothly, so a key may come before the last one has had its effect.
+    let has_moved_on = "!!document.querySelector('.running, .plain')";
+    for _ in 0..200 {
+        if browser.eval(has_moved_on).await == true {
+            return;
+        }
+        browser.press_keys(&page_down).await;
+        browser.wait_for_animation_frame().await;
+    }
+    panic!("a clicker is stuck in the box");
 }
 
 /// The answers, the verdict, the learners and the instruction are in view, and nothing lies above them.
@@ -64,7 +123,9 @@ pub async fn phone_shows_all_of_a_paxos_slide(browser: &mut Browser) {
         }
         for _ in 0..6 {
             browser.advance_clock(2500).await;
-            let parts = "main > .stage [data-role=learner] .boxed, .instruction small";
+            // A sentence of three lines comes first. The box then scrolls to the instruction.
+            let parts = "main > .stage [data-role=learner] .boxed, [role=status], \
+                .said:not([data-scrolls]) .instruction small";
             browser.wait_for(&are_in_view(parts)).await;
         }
     }
@@ -93,8 +154,12 @@ pub async fn long_caption_remains_the_main_text(browser: &mut Browser) {
         table += &format!("{state}\tPaxos\t{caption}\t1\t1\t1\t1\n");
     }
     let deck = build_with_table("main-text", &table);
-    let caption = "((range) => (range.selectNodeContents(document.querySelector('.said .caption p')),
-        ['x', 'y', 'height'].map((key) => Math.round(range.getClientRects()[0][key]))))(new Range())";
+    // A box that is too low for both scrolls to the sentence.
+    let caption = "((box, range) => {
+        range.selectNodeContents([...box.querySelectorAll('.caption p')].find((it) => it.offsetHeight));
+        const { x, y, height } = range.getClientRects()[0];
+        return [x, y + box.scrollTop, height].map(Math.round);
+    })(document.querySelector('.said'), new Range())";
     let is_lighter = "(([sentence, caption]) => ['fontSize', 'fontWeight']
         .every((key) => parseFloat(sentence[key]) <= parseFloat(caption[key])))(
         ['.running [role=status]', '.instruction'].map((it) => getComputedStyle(document.querySelector(it))))";
@@ -155,7 +220,7 @@ pub async fn captions_and_pictures_stay_legible_on_a_laptop(browser: &mut Browse
     let size = "getComputedStyle(document.querySelector('.said .caption')).fontSize";
     let before = browser.eval(size).await;
     click_actor(browser, "client 1").await;
-    browser.find_element(".under.steady").await;
+    browser.find_element(".under.running").await;
     assert_eq!(browser.eval(size).await, before);
     browser.wait_for(HAS_MARGIN).await;
 
@@ -183,17 +248,15 @@ pub async fn without_stories_a_click_leaves_the_caption_alone(browser: &mut Brow
     let slides = "state\ttitle\tsubtitle\n0\tCover\t\n1\tA bank\tThe client pays.\n";
     let scenes = "[scene.pay]\nslides = [1]\nprotocol = \"single\"\ndrive = \"step\"\n\
         cast = { client = 1, server = 1 }\n";
-    let protocols = [(
-        "single",
-        include_str!("../../../content/protocols/single.protocol"),
-    )];
+    let protocols = [("single", SINGLE)];
     let deck = build_with_settings("no-stories", settings, slides, scenes, &protocols, &[]);
 
     open(browser, &deck, 1).await;
     click_actor(browser, "client 1").await;
     browser
-        .find_element(".running [role=status] > .unseen + .caption")
+        .find_element(".running [role=status] > .unseen")
         .await;
+    browser.wait_for(&are_in_view(".instruction p")).await;
 }
 
 async fn open(browser: &Browser, deck: &Path, state: u32) {

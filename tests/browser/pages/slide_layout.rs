@@ -43,16 +43,11 @@ const POSITIONS: &str = "(() => {
     return [closed, open];
   })()";
 
-/// The name and the position of the point that places the picture. Pictures differ in their
-/// proportions, and each is in the middle of the same room. But one that neighbouring slides share
-/// begins at a fixed height, so that their texts cannot move it (`neighbours.css`).
-const PICTURE_ANCHOR: &str = "(() => {
-    const stage = document.querySelector('.stage');
-    const { left, top, right, bottom } = stage.getBoundingClientRect();
-    const isShared = getComputedStyle(stage).getPropertyValue('--for-buttons') !== '';
-    const x = (left + right) / 2;
-    return isShared ? ['top', x, top] : ['middle', x, (top + bottom) / 2];
-  })()";
+/// The middle of the picture. Pictures differ in their proportions, and each is in the middle of the
+/// same room.
+const PICTURE_MIDDLE: &str =
+    "(({ left, top, right, bottom }) => [(left + right) / 2, (top + bottom) / 2])(
+    document.querySelector('.stage').getBoundingClientRect())";
 
 /// Returns whether two JSON values are equal, allowing numbers to differ by one pixel.
 fn is_within_a_pixel(one: &Value, other: &Value) -> bool {
@@ -80,11 +75,9 @@ fn is_within_a_pixel(one: &Value, other: &Value) -> bool {
 pub type FirstPositions = BTreeMap<(u32, String), Value>;
 
 /// On projectors and computers nothing scrolls, and everything has the same position on the open
-/// slide as on the earlier ones. Only the answers to a question change that, by the height of their
-/// band.
+/// slide as on the earlier ones. Only a higher band, such as one for answers, changes that.
 pub async fn assert_same_layout(browser: &Browser, number: u32, firsts: &mut FirstPositions) {
-    const ANSWER_BAND: &str = "document.querySelector('.guess') && getComputedStyle(
-      document.querySelector('.said')).getPropertyValue('--is-low') === '1'";
+    const BAND: &str = "getComputedStyle(document.querySelector('.under')).maxHeight";
     for (width, height) in [(1280, 720), (1024, 640), (1366, 768), (1920, 1080)] {
         browser.set_viewport(width, height).await;
         let places = browser.eval(POSITIONS).await;
@@ -95,11 +88,11 @@ pub async fn assert_same_layout(browser: &Browser, number: u32, firsts: &mut Fir
         if number == 0 {
             continue;
         }
-        let band = browser.eval(ANSWER_BAND).await;
-        let anchor = browser.eval(PICTURE_ANCHOR).await;
+        let band = browser.eval(BAND).await;
+        let middle = browser.eval(PICTURE_MIDDLE).await;
         let measured = [
             (format!("texts, {band}"), &places),
-            (format!("{}, {band}", anchor[0]), &anchor),
+            (format!("picture, {band}"), &middle),
         ];
         for (kind, found) in measured {
             let first = firsts.entry((width, kind)).or_insert_with(|| found.clone());
@@ -203,13 +196,13 @@ pub async fn selected_tab_persists_across_slides(browser: &mut Browser) {
 
     // A page that is opened anew has no panel.
     browser
-        .open(&file_url(browser.shipped_deck_dir(), "14.html"))
+        .open(&file_url(browser.shipped_deck_dir(), "11.html"))
         .await;
-    browser.wait_for_slide(14).await;
+    browser.wait_for_slide(11).await;
     assert_eq!(browser.eval(PANELS).await, "");
     select_tab(browser, "code").await;
     browser.click("nav a[rel=prev]").await;
-    browser.wait_for_slide(13).await;
+    browser.wait_for_slide(10).await;
     browser.wait_for(&format!("{PANELS} === 'more'")).await;
 }
 
@@ -413,12 +406,13 @@ pub async fn long_caption_is_readable_beside_all_actors(browser: &mut Browser) {
     let scenes = "[scene.a]\ncast = { client = 2, replica = 3 }\n";
     let folder = build_test_deck("long-caption", &slides, scenes);
     let measure = "(() => {
-      const caption = document.querySelector('.caption');
-      const { fontSize, columnCount } = getComputedStyle(caption);
+      const [caption, box] = ['.caption', '.said'].map((it) => document.querySelector(it));
+      const { fontSize } = getComputedStyle(caption);
       const actor = document.querySelector('[data-actor=\"replica 3\"]').getBoundingClientRect();
-      const isClear = actor.bottom <= caption.getBoundingClientRect().top;
+      const isClear = actor.bottom <= box.getBoundingClientRect().top;
+      const isWhole = box.scrollHeight <= box.clientHeight + 3;
       const scrolls = document.documentElement.scrollHeight > innerHeight;
-      return [[parseFloat(fontSize) >= 16, columnCount, isClear, scrolls], Math.round(actor.top)];
+      return [[parseFloat(fontSize) >= 16, isWhole, isClear, scrolls], Math.round(actor.top)];
     })()";
 
     browser.set_viewport(1366, 650).await;
@@ -427,7 +421,7 @@ pub async fn long_caption_is_readable_beside_all_actors(browser: &mut Browser) {
         browser.open(&file_url(&folder, page)).await;
         seen.push(browser.eval(measure).await);
     }
-    assert_eq!(seen[0][0], json!([true, "2", true, false]));
-    assert_eq!(seen[1][0], json!([true, "1", true, false]));
+    assert_eq!(seen[0][0], json!([true, true, true, false]));
+    assert_eq!(seen[1][0], json!([true, true, true, false]));
     assert_eq!(seen[0][1], seen[1][1], "a shorter caption moves no actor");
 }

@@ -252,6 +252,9 @@ fn value_size(storyboard: &Storyboard<'_>, viewport: Viewport, width: i32) -> i3
 /// Returns the height of the sentence that broke a claim, which stays above the later ones in
 /// smaller, bold type.
 fn cause_height(cause: &str, width: i32, font_size: i32) -> i32 {
+    if cause.is_empty() {
+        return 0;
+    }
     let font_size = (font_size * 85 / 100).max(14);
     let n_lines = WordWidths::measure(&format!("✕ {cause}")).count_wrapped_lines(font_size, width);
     fit::line_height(font_size) * count_to_i32(n_lines)
@@ -362,14 +365,10 @@ impl<'a> Texts<'a> {
                 None => line * fit::count_lines(&WordWidths::measure(&beat.text), width, font_size),
             };
             let shows_answers = answers > 0 && (number == asking || number == beats.len());
-            let besides = if shows_answers {
-                answers
-            } else if cause.is_empty() {
-                instruction.max(verdicts)
-            } else {
-                cause_height(&cause, width, font_size) + verdicts
-            };
-            fullest = fullest.max(kept + sentence + besides);
+            let below = if shows_answers { answers } else { instruction };
+            // The answers, if a reader has them, take the place of the cause.
+            let violation = cause_height(&cause, width, font_size) + verdicts;
+            fullest = fullest.max(kept + sentence + below.max(violation));
         }
         if !play.controls().is_guided && !play.is_scripted() {
             // Most endings are shorter. A long caption can scroll by a line for the others.
