@@ -18,7 +18,7 @@ async fn open_page(browser: &Browser, lesson: &str, page: u32, fragment: &str) {
 /// The cause of a violation, rows of answers, and the buttons after a game all have their room.
 pub async fn band_has_room_on_a_phone(browser: &mut Browser) {
     browser.set_viewport(390, 664).await;
-    open_page(browser, "quorums", 11, "#beat=4").await;
+    open_page(browser, "paxos-without", 11, "#beat=7").await;
     browser
         .wait_for("!!document.querySelector('[role=status][data-cause]')")
         .await;
@@ -26,7 +26,7 @@ pub async fn band_has_room_on_a_phone(browser: &mut Browser) {
 
     open_page(browser, "byzantine", 3, "").await;
     let before = browser.eval(PICTURE_HEIGHT).await;
-    browser.click(".guess button").await;
+    browser.eval("location.hash = '#beat=1'").await;
     browser
         .wait_for("!!document.querySelector('.guess.waiting')")
         .await;
