@@ -153,15 +153,14 @@ class Recorder {
     const page = this.editor.frame.document;
     const status = page?.querySelector("[role=status]");
     if (!status) return;
-    const { x, y, width } = status.getBoundingClientRect();
-    // The sentence will also get the rest of its box.
-    const box = page?.querySelector(".said") ?? status;
-    const height = box.getBoundingClientRect().bottom - y;
+    // The box holds still, while the sentence in it changes its place and its size.
+    const { x, y, width, height } = (status.closest(".said") ?? status).getBoundingClientRect();
     Object.assign(this.#field.style, {
       left: `${x}px`,
       top: `${y}px`,
       width: `${width}px`,
       height: `${height}px`,
+      fontSize: getComputedStyle(status).fontSize,
     });
 
     // What is small is about the player, and not about the run.

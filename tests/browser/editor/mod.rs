@@ -59,6 +59,7 @@ in_engine! { chromium, CHROMIUM:
     text::buttons_format_the_text,
     text::slides_are_arranged_and_restored,
     text::words_of_an_animation_are_edited_in_place,
+    text::field_of_a_long_caption_covers_no_control,
     text::several_slides_are_moved_and_deleted,
     text::other_keyboards_and_input_methods_work,
     watch::page_reloads_after_a_save,

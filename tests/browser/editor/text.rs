@@ -1,12 +1,13 @@
 //! An author types on slides, and adds, moves and deletes them.
 
 use crate::editor::decks::{
-    COVER, SCENES, assert_saved, close_editor, make_table, open_editor, read_saved,
-    watch_playing_deck, watch_text_deck,
+    COVER, PROTOCOL, PROTOCOL_FILE, SCENES, assert_saved, close_editor, make_table, open_editor,
+    read_saved, watch_playing_deck, watch_text_deck,
 };
 use serde_json::json;
 use support::browser::editor::{Editor, NOTES, SLIDE, TEXT, TITLE, query, query_slide, thumbnail};
 use support::browser::engine::Browser;
+use support::watch_process::WatchProcess;
 
 /// A script for whether the cursor is on the visible part of the slide.
 const IS_CURSOR_VISIBLE: &str = "((line, paper) => line.height > 0 && \
@@ -277,6 +278,27 @@ pub async fn words_of_an_animation_are_edited_in_place(browser: &mut Browser) {
         editor.client.windows().await.map(|it| it.len()).ok(),
         Some(1)
     );
+    close_editor(editor, &watched).await;
+}
+
+/// The caption scrolls in its box, and the field on top of it ends where the box does.
+pub async fn field_of_a_long_caption_covers_no_control(browser: &mut Browser) {
+    let caption = "The client asks, and then it waits for the server. ".repeat(60);
+    let slides = format!("{COVER}\ttold\tA story\t{caption}\t\n");
+    let watched = WatchProcess::from_files(&[
+        ("deck.toml", "title = \"A deck\"\n"),
+        ("slides.tsv", &slides),
+        ("scenes.toml", SCENES),
+        (PROTOCOL_FILE, PROTOCOL),
+    ]);
+    let editor = open_editor(browser, &watched, 2).await;
+    editor.wait_for_slide_count(".said[data-scrolls]", 1).await;
+    let (field, text_box) = (query(".overlay.text"), query_slide(".said"));
+    let ends_with_box = format!(
+        "Math.abs({field}.offsetTop + {field}.offsetHeight - \
+        {text_box}.getBoundingClientRect().bottom) < 2"
+    );
+    editor.wait_for(&ends_with_box).await;
     close_editor(editor, &watched).await;
 }
 

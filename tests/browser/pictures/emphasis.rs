@@ -199,14 +199,14 @@ pub async fn names_of_single_actors_are_out_of_the_way(browser: &mut Browser) {
     assert_eq!(are_clear, json!([true, true, true, true]));
 }
 
-/// Short answers stand beside the text, and the picture stays where it is from the question to the
-/// marked answer.
-pub async fn answers_stand_beside_the_text(browser: &mut Browser) {
+/// Short answers share a row below the text, and the picture stays where it is from the question
+/// to the marked answer.
+pub async fn answers_stand_below_the_text(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
     let places = "(() => {
       const [text, answers, picture] = ['[role=status]', '.guess', 'main > .stage']
         .map((it) => document.querySelector(it).getBoundingClientRect());
-      return [text.right < answers.left, Math.round(picture.top), Math.round(picture.bottom)];
+      return [text.bottom <= answers.top, Math.round(picture.top), Math.round(picture.bottom)];
     })()";
     let mut seen = Vec::new();
     let slides = "state\ttitle\tsubtitle\tquestion\n0\tCover\t\t\n\
@@ -218,7 +218,13 @@ pub async fn answers_stand_beside_the_text(browser: &mut Browser) {
         guess = [{ say = "Yes, in every run", right = true }, { say = "No, delays matter" }]
         story = [{ say = "It pays.", do = "client 1" }, { say = "It arrives.", until = "rest" }]"#;
     let protocol = include_str!("../../../content/protocols/single.protocol");
-    let deck = build_with_protocols("beside", slides, scenes, &[("single", protocol)], &[]);
+    let deck = build_with_protocols(
+        "answers-below",
+        slides,
+        scenes,
+        &[("single", protocol)],
+        &[],
+    );
     open_at_beat(browser, &deck, 1, 0).await;
     let tops = map_elements(browser, ".guess > button", "it.offsetTop").await;
     assert_eq!(tops[0], tops[1], "the answers are one row");
@@ -228,7 +234,7 @@ pub async fn answers_stand_beside_the_text(browser: &mut Browser) {
         seen.push(browser.eval(places).await);
     }
     let [top, bottom] = [1, 2].map(|it| &seen[0][it]);
-    let expected = [true, false, true].map(|is_beside| json!([is_beside, top, bottom]));
+    let expected = [true, false, true].map(|is_below| json!([is_below, top, bottom]));
     assert_eq!(seen, expected);
 }
 

@@ -30,8 +30,7 @@ pub async fn busy_run_has_few_labels_and_counts_on_the_cards(browser: &mut Brows
     assert_eq!(browser.eval(named).await, true);
 
     browser.click("[data-do=play]").await;
-    let has_one = "[...document.querySelectorAll('main > .stage [data-role=proposer] .value')]\
-        .some((value) => value.textContent.includes('1/2'))";
+    let has_one = "!!document.querySelector('main > .stage [data-role=proposer] .dots .filled')";
     browser.play_until(has_one).await;
     assert_eq!(cards().await, before);
 }

@@ -209,7 +209,7 @@ pub async fn old_links_get_a_notice(browser: &mut Browser) {
     for (state, fragment) in [
         (5, "#run=0/1a1/300_2.x4f"),
         (12, "#run=0/1a0/900_2.x4f"),
-        (12, "#beat=2"),
+        (12, "#beat=9"),
         (16, "#run=0/1a3.900a5/2000_2.x4f"),
         (16, "#beat=6"),
         (22, "#run=0/1k4/1_2.x4f"),

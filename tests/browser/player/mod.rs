@@ -71,6 +71,7 @@ in_engine! { chromium, CHROMIUM:
     rule_view::line_is_struck_out_in_the_view,
     rule_view::figure_has_a_step_for_each_role,
     rule_view::saved_links_lead_to_the_same_runs,
+    rule_view::long_caption_leaves_room_beside_panels_and_in_frames,
     runs::every_interactive_slide_plays_and_resets,
     runs::status_texts_match_the_run,
     runs::every_ending_links_to_a_run,

@@ -162,3 +162,41 @@ pub async fn lanes_beside_the_rule_are_whole(browser: &mut Browser) {
     })()";
     assert_eq!(browser.eval(are_in_view).await, json!([true, true]));
 }
+
+/// The picture stays higher than the text, and the buttons at the end of a run are in view.
+pub async fn long_caption_leaves_room_beside_panels_and_in_frames(browser: &mut Browser) {
+    let caption = "The client asks, and then it waits for the server. ".repeat(14);
+    let slides = format!("state\ttitle\tsubtitle\tscene\n0\tCover\t\t\n1\tA\t{caption}\ta\n");
+    let scenes = "[scene.a]\nprotocol = \"single\"\ncast = { client = 4, server = 1 }\n\
+        drive = \"auto\"\nbudget = { states = 200, orders = 5 }\n";
+    let protocol = include_str!("../../../content/protocols/single.protocol");
+    let folder = build_with_protocols(
+        "long-caption",
+        &slides,
+        scenes,
+        &[("single", protocol)],
+        &[],
+    );
+    let fits = "(() => {
+        const boxOf = (it) => document.querySelector(it).getBoundingClientRect();
+        const button = boxOf('[data-offer=explain]');
+        return button.height > 0 && button.bottom <= boxOf('.controls').top &&
+            document.scrollingElement.scrollHeight <= innerHeight + 1;
+    })()";
+    let height_of = |it| format!("document.querySelector('{it}').getBoundingClientRect().height");
+    let [picture, text] = ["svg.stage", ".under"].map(height_of);
+
+    browser.set_viewport(720, 540).await;
+    open_page(browser, &folder, "1.html#embed#run=0/1a0/60000").await;
+    browser.wait_for(fits).await;
+    assert_eq!(browser.eval(&format!("{picture} > {text}")).await, true);
+
+    browser.set_viewport(1366, 650).await;
+    open_page(browser, &folder, "1.html#run=0/1a0/60000").await;
+    select_tab(browser, "steps").await;
+    browser.wait_for(fits).await;
+    browser.press_keys("c").await;
+    browser.find_element("main.ruled").await;
+    browser.wait_for(fits).await;
+    assert_eq!(browser.eval(&format!("{text} < 130")).await, true);
+}
