@@ -94,6 +94,13 @@ pub(crate) fn has_legacy_monolithic_slide_css(files: &TemplateFiles) -> bool {
     }
 }
 
+/// Whether a deck's sheet takes the place of one that lays out the band of text, without doing so.
+pub(crate) fn lacks_text_band(name: &str, file: &Source) -> bool {
+    ["pictured", "caption-beside"].contains(&name)
+        && !built_in::is_built_in_template(file)
+        && !without_comments(file).contains("--band")
+}
+
 /// Whether a sheet that is no copy of ours is meant to do all the styling.
 fn replaces_split_off_styles(code: &str) -> bool {
     const MOVED_CLASSES: [&str; 5] = [".lead", ".prose", ".judged", ".beats", ".told"];

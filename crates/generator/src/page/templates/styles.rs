@@ -20,7 +20,8 @@ pub struct Styles {
 }
 
 struct LazyStyleSheet {
-    file: Arc<Source>,
+    /// One file, or a deck's copy of an earlier version and then the built-in one.
+    files: Vec<Arc<Source>>,
     /// The CSS to inline, once a page has used it.
     prepared: OnceLock<String>,
 }
@@ -28,7 +29,7 @@ struct LazyStyleSheet {
 impl LazyStyleSheet {
     fn new(file: &Arc<Source>) -> LazyStyleSheet {
         LazyStyleSheet {
-            file: file.clone(),
+            files: vec![file.clone()],
             prepared: OnceLock::new(),
         }
     }
@@ -45,9 +46,17 @@ impl Styles {
             let Some(name) = name.and_then(|name| name.strip_suffix(".css")) else {
                 continue;
             };
-            if !is_unsplit || !deprecations::SPLIT_OFF_STYLES.contains(&name) {
-                styles.insert(name.to_string(), LazyStyleSheet::new(file));
+            if is_unsplit && deprecations::SPLIT_OFF_STYLES.contains(&name) {
+                continue;
             }
+
+            let mut sheet = LazyStyleSheet::new(file);
+            // Without its band, a long caption would cover the picture. The built-in layout sets no
+            // colours, so the author's own still apply.
+            if deprecations::lacks_text_band(name, file) {
+                sheet.files.extend(built_in::template_files().remove(path));
+            }
+            styles.insert(name.to_string(), sheet);
         }
 
         if let Some(theme) = files.get(theme_path) {
@@ -58,15 +67,10 @@ impl Styles {
 
     /// Returns the style sheet with this name, ready to be inlined; empty if there is none.
     pub(crate) fn get(&self, name: &str) -> &str {
-        let Some(LazyStyleSheet { file, prepared }) = self.sheets.get(name) else {
+        let Some(LazyStyleSheet { files, prepared }) = self.sheets.get(name) else {
             return "";
         };
-        prepared.get_or_init(|| match built_in::lowered_style(file) {
-            Some(lowered) => add_fallbacks_once(&file.path, lowered),
-            None => escape_for_style_element(&css_fallbacks::add_css_fallbacks(
-                &strip_comments_and_indentation(&file.text),
-            )),
-        })
+        prepared.get_or_init(|| files.iter().map(|file| prepare(file)).collect())
     }
 
     /// Returns all style sheets that pages have used so far.
@@ -89,6 +93,16 @@ pub fn diagram_styles<'s>(scenes: impl IntoIterator<Item = &'s Scene>) -> BTreeS
         .into_iter()
         .filter_map(|scene| scene.picture.diagram());
     diagrams.map(Diagram::name).collect()
+}
+
+/// Returns the CSS of a file, ready to be inlined.
+fn prepare(file: &Source) -> String {
+    match built_in::lowered_style(file) {
+        Some(lowered) => add_fallbacks_once(&file.path, lowered),
+        None => escape_for_style_element(&css_fallbacks::add_css_fallbacks(
+            &strip_comments_and_indentation(&file.text),
+        )),
+    }
 }
 
 /// Adds fallbacks to a built-in style sheet. The result is cached for the whole process, because it
@@ -170,6 +184,18 @@ mod tests {
         let own = Source::new("templates/style/slide.css", ".lead { color: red }");
         files.insert("style/slide.css".to_string(), own);
         assert_eq!(Styles::new(&files, "").get("cover"), "");
+    }
+
+    #[test]
+    fn the_built_in_layout_follows_only_a_copy_without_a_band() {
+        let mut files = built_in::template_files();
+        let layout = Styles::new(&files, "").get("pictured").to_string();
+        for (copy, rest) in [("a { color: red }", &*layout), ("a { --band: 1em }", "")] {
+            let own = Source::new("templates/style/pictured.css", copy);
+            files.insert("style/pictured.css".to_string(), own);
+            let styles = Styles::new(&files, "");
+            assert_eq!(styles.get("pictured"), format!("{copy}{rest}"));
+        }
     }
 
     #[test]
