@@ -5,8 +5,12 @@
 import "../first/address.js";
 import { find, findAll, make } from "../make.js";
 import { arrange } from "../reader/arrange.js";
+import { hangLines } from "../reader/code_lines.js";
 import { continueDiagrams, flowDiagrams, narrowDiagrams } from "./diagrams.js";
 import { takeAnswer } from "./sheets.js";
+
+/** The rest of a wrapped line of code is indented by at most this many characters. */
+const HANG_MAX = 28;
 
 const choices = findAll("[name=print]");
 const style = /** @type {CSSStyleSheet} */ (document.styleSheets[0]);
@@ -15,6 +19,7 @@ const last = style.cssRules.length;
 
 // Paper has no steps, so it marks the lines of all of them.
 for (const line of findAll("[data-marked]")) line.classList.add("marked");
+for (const block of findAll(".caption pre")) hangLines(block, HANG_MAX);
 
 const cards = new Set(findAll("[data-answer-to]").map(({ dataset }) => dataset.answerTo));
 /** The parts whose contents depend on the choice, each with an untouched copy. */
@@ -104,7 +109,8 @@ function show() {
     delete document.body.dataset.print;
     for (const sheet of sheets()) {
       delete sheet.dataset.room;
-      sheet.style.cssText = "";
+      // Code was fitted to the much larger text of a slide.
+      for (const part of [sheet, ...findAll("pre", sheet)]) part.style.cssText = "";
     }
     findAll(".sheet").forEach(flowDiagrams);
   } else {

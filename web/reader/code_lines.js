@@ -1,17 +1,19 @@
-/** Indents the rest of each line of code that has to wrap on a phone. */
+/** Indents the rest of each line of code that has to wrap, on a phone or on paper. */
 import { make } from "../make.js";
 
-/** The width of a tab on a phone, as in `text.css`. */
-const TAB = "  ";
-/** The deepest indentation of the rest of a line, in characters. More would leave it no room. */
-const HANG_MAX = 16;
+/** How much deeper than its start the rest of a line is, in characters. */
+const HANG = 4;
 
-/** Puts each line into an element that knows its indentation. @param {HTMLElement} block */
-export function hangLines(block) {
+/**
+ * Puts each line into an element that knows its indentation.
+ * @param {HTMLElement} block
+ * @param {number} hangMax The deepest indentation that leaves a line enough room, in characters.
+ */
+export function hangLines(block, hangMax) {
   const code = block.querySelector("code");
   // The tags in a protocol float beside their lines.
   if (!code || code.querySelector(".hanging, u")) return;
-  if (!matchMedia("screen and (max-width: 30rem)").matches) return;
+  const tab = " ".repeat(Number(getComputedStyle(block).tabSize));
 
   for (const nodes of splitLines(code)) {
     const [first] = nodes;
@@ -22,8 +24,8 @@ export function hangLines(block) {
     const line = make("span", { class: "hanging" });
     content[0].before(line);
     line.append(...content);
-    const indentation = line.textContent.replace(/\t/g, TAB).search(/\S|$/);
-    line.style.setProperty("--hang", `${Math.min(indentation + 2 * TAB.length, HANG_MAX)}ch`);
+    const indentation = line.textContent.replace(/\t/g, tab).search(/\S|$/);
+    line.style.setProperty("--hang", `${Math.min(indentation + HANG, hangMax)}ch`);
   }
 }
 

@@ -23,6 +23,10 @@ const NARROWEST = 0.4;
 const SHRINKING = 1.5;
 /** Lines of code that would have to be smaller than this are broken instead. */
 const CODE_NARROWEST = 0.6;
+/** On a phone, broken code has letters of this many pixels, so that most words stay whole. */
+const PHONE_CODE_PX = 12;
+/** There, the rest of a broken line is indented by at most this many characters. */
+const PHONE_HANG_MAX = 16;
 /** The part of the room that an image within a text may fill. */
 const IMAGE_HEIGHT = 0.92;
 /** Before diagrams get less than this part of the room, the words around them shrink. */
@@ -161,7 +165,9 @@ export function set({ main, text }, size, width, columns = 1) {
     const isWrapped = part.matches("pre") && scale < CODE_NARROWEST;
     if (isWrapped) {
       part.style.whiteSpace = "pre-wrap";
-      hangLines(part);
+      if (!matchMedia("screen and (max-width: 30rem)").matches) continue;
+      part.style.fontSize = `${PHONE_CODE_PX}px`;
+      hangLines(part, PHONE_HANG_MAX);
     } else if (scale < 1) {
       // Code is smaller than the text around it, so the size of its letters counts and not an `em`.
       const letters = parseFloat(getComputedStyle(part).fontSize);
