@@ -5,6 +5,7 @@
  * Nothing here sizes anything: `pictured.css` gives the text a box, which scrolls if it must.
  */
 import { boxOf, find, findAll, make } from "../make.js";
+import { watchTextBox } from "../reader/text_box.js";
 
 export class Narration {
   #band = find(".under");
@@ -29,8 +30,8 @@ export class Narration {
     const copy = status.cloneNode(true);
     this.#instruction.append(...(this.#hasInstruction ? findAll("small", copy) : copy.childNodes));
     this.#instruction.style.opacity = getComputedStyle(status).opacity;
-    if (this.#isKept) status.before(this.#instruction);
-    else status.after(this.#instruction);
+    status.after(this.#instruction);
+    watchTextBox(this.#instruction);
 
     // Buttons and verdicts must not scroll with the text.
     const controls = findAll(".said > :is(.guess, .buttons), .said ~ *");
@@ -56,6 +57,7 @@ export class Narration {
     if (!this.#band.matches(".running")) return;
     this.#status.replaceChildren(...this.#caption);
     this.#status.removeAttribute("data-signed");
+    this.#status.after(this.#instruction);
     this.#band.classList.remove("running");
     this.#box.scrollTop = 0;
   }
@@ -69,7 +71,7 @@ export class Narration {
     const status = this.#status;
     const stays = this.#isKept || (isPending && (this.#hasInstruction || !isStory));
     this.#instruction.hidden = !stays;
-    this.#band.classList.add("running");
+    if (!this.#band.matches(".running")) this.#begin();
 
     const made = status.cloneNode();
     made.append(...sentence);
@@ -88,6 +90,15 @@ export class Narration {
   announce(words, note) {
     const unseen = make("span", { class: "unseen" }, `${words} `);
     this.tell(note ? [unseen, make("small", {}, note)] : [unseen]);
+  }
+
+  /** Puts the copy of a caption that stays in its place, scrolled as far as the reader had got. */
+  #begin() {
+    const { scrollTop } = this.#box;
+    this.#band.classList.add("running");
+    if (!this.#isKept) return;
+    this.#status.before(this.#instruction);
+    this.#instruction.scrollTop = scrollTop;
   }
 
   /** Scrolls the box as little as it takes to show the sentence, or else the beginning of that. */

@@ -31,7 +31,7 @@ function isOwned(target, name) {
  * @type {(target: Element, name: string) => boolean}
  */
 function scrolls(target, name) {
-  const panel = target.closest("section, .said");
+  const panel = target.closest("section, [data-scrolls]");
   const isDown = /^(ArrowDown|PageDown|Space)$/.test(name);
   if (!isDown && !/^(ArrowUp|PageUp|Shift\+Space)$/.test(name)) return false;
 

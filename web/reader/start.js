@@ -64,7 +64,7 @@ export function start() {
   preparePaper();
   if (hereNumber() >= 0) recordVisit(hereName(), hereNumber() === endsOf(states()).last);
   listenToTalk();
-  watchTextBox();
+  watchTextBox(find(".pictured .said"));
 
   if (root.dataset.embed === "") startEmbedded();
   root.dataset.ready = "";

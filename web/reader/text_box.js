@@ -1,12 +1,13 @@
-/** Shows that the box of text below a picture scrolls, and lets the keyboard reach it then. */
-import { find } from "../make.js";
+/** Shows that a box of text below a picture scrolls, and lets the keyboard reach it then. */
 
 /** A box that is this much too low only cuts the space below its last line, in pixels. */
 const SLACK = 3;
 
-/** Keeps the attribute and the properties that `pictured.css` reads up to date. */
-export function watchTextBox() {
-  const box = find(".pictured .said");
+/**
+ * Keeps the attribute and the properties that `pictured.css` reads up to date.
+ * @param {HTMLElement | null} box
+ */
+export function watchTextBox(box) {
   if (!box) return;
 
   const mark = () => {

@@ -15,6 +15,7 @@ use crate::page::{
 };
 use crate::rules::algorithm::AlgorithmFigure;
 use bake::shots::BakedSlide;
+use draw::geometry::Size;
 use draw::stage;
 use draw::stage::SlidePicture;
 use draw::stage::for_player::PictureData;
@@ -115,7 +116,8 @@ impl PageRenderer<'_> {
 
     /// Returns the box for the text of a slide, if it has a picture.
     pub(super) fn text_box(&self, index: usize) -> Option<TextBox> {
-        let measure = || measure_text_boxes(&self.deck.slides, self.storyboards);
+        let shows_hint = |index| self.shows_legend(index);
+        let measure = || measure_text_boxes(&self.deck.slides, self.storyboards, shows_hint);
         self.text_boxes.get_or_init(measure)[index].filter(|_| !self.is_cover(index))
     }
 
@@ -235,7 +237,10 @@ fn responsive_layout_css(picture: &SlidePicture, is_cover: bool, plays: bool) ->
         wide, beside, tall, ..
     } = picture;
     let beside_css = select_layout_css("beside", &beside.style);
-    let tall_css = select_layout_css("tall", &tall.style);
+    // The text gets some of the room that the picture cannot use.
+    let Size { width, height } = tall.size_min;
+    let tall_css =
+        select_layout_css("tall", &tall.style) + &format!("main{{--tall-ratio:{width}/{height}}}");
 
     // A cover never has room for the wide layout.
     let wide_breakpoint = if is_cover {

@@ -25,13 +25,17 @@ use scene::play::Play;
 pub(crate) const BRIEF_WORDS_MAX: usize = 25;
 
 /// The height of the band on most wide slides: three lines, or two and a row of buttons.
-const USUAL_BAND_HEIGHT: i32 = 114;
+const USUAL_BAND_HEIGHT: i32 = 122;
 /// The most that a picture gives up for a higher band, which leaves room for three rows of actors.
 const EXTRA_HEIGHT_MAX: i32 = 170;
 /// A caption in large type does not make the values in a picture smaller than this.
 const VALUE_SIZE_MIN: i32 = 22;
 /// The width of a line of 100 characters, in multiples of the font size.
 const LINE_WIDTH_MAX_EM: i32 = 52;
+
+/// On a phone, the hint about the signs takes room from the band; see `hint.css`. This leaves three
+/// lines and a row of buttons.
+const HEIGHT_WITH_HINT_MIN: i32 = 160;
 
 /// The width of a picture above a caption and beside it, in a laptop's window of 1366 by 650. That
 /// is where letters get smallest.
@@ -64,7 +68,7 @@ struct Window {
 const WIDE_WINDOW: Window = Window {
     shape: "wide",
     width: SLIDE_WIDTH,
-    large_font_size: 24,
+    large_font_size: 26,
     small_font_size: 17,
     row_height: 44,
     n_sentence_lines: 2,
@@ -72,7 +76,7 @@ const WIDE_WINDOW: Window = Window {
 /// A little narrower than 1024 by 768, because a tablet has shorter lines.
 const SQUARE_WINDOW: Window = Window {
     shape: "square",
-    width: 864,
+    width: 936,
     row_height: 48,
     ..WIDE_WINDOW
 };
@@ -82,7 +86,7 @@ const TALL_WINDOW: Window = Window {
     width: fit::PHONE_WIDTH,
     large_font_size: 16,
     small_font_size: 16,
-    row_height: 48,
+    row_height: 56,
     n_sentence_lines: 3,
 };
 const WINDOWS: [Window; 3] = [WIDE_WINDOW, SQUARE_WINDOW, TALL_WINDOW];
@@ -115,11 +119,14 @@ pub(crate) struct TextBox {
 pub(crate) fn measure_text_boxes(
     slides: &[Slide],
     storyboards: &Storyboards<'_>,
+    shows_hint: impl Fn(usize) -> bool,
 ) -> Vec<Option<TextBox>> {
     let indices: Vec<usize> = (0..slides.len()).collect();
     let are_neighbours = |one: &usize, next: &usize| {
         let cast_of = |index: usize| {
-            let shared = storyboards.of_slide(index).filter(|it| it.has_neighbours());
+            let shared = storyboards
+                .of_slide(index)
+                .filter(|own| own.has_neighbours());
             shared.map(|storyboard| storyboard.scene().picture.cast().role_sizes())
         };
         let scene_of = |index: usize| storyboards.of_slide(index).map(Storyboard::scene);
@@ -132,10 +139,15 @@ pub(crate) fn measure_text_boxes(
     for group in indices.chunk_by(are_neighbours) {
         let measure = |index: &usize| {
             let storyboard = storyboards.of_slide(*index)?;
-            Some(TextBox::measure(&slides[*index], storyboard))
+            let mut text_box = TextBox::measure(&slides[*index], storyboard);
+            if shows_hint(*index) {
+                let [_, _, tall_height] = &mut text_box.band_heights;
+                *tall_height = HEIGHT_WITH_HINT_MIN.max(*tall_height);
+            }
+            Some(text_box)
         };
         let boxes: Vec<Option<TextBox>> = group.iter().map(measure).collect();
-        let below = boxes.iter().flatten().filter(|it| !it.is_beside);
+        let below = boxes.iter().flatten().filter(|other| !other.is_beside);
         for own in &boxes {
             all.push(own.map(|own| below.clone().fold(own, TextBox::with_room_for)));
         }
@@ -349,7 +361,7 @@ impl<'a> Texts<'a> {
         // A long caption stays above the sentences. Of a short one, the instruction stays below.
         let is_small = |kind: &Kind| *kind == Kind::Styled("small");
         let (kept, instruction) = if self.is_caption_long {
-            (caption + font_size / 4, 0)
+            (caption + line / 2, 0)
         } else {
             (0, line * i32::from(self.slide.caption.tree.has(is_small)))
         };
@@ -371,10 +383,8 @@ impl<'a> Texts<'a> {
             fullest = fullest.max(kept + sentence + below.max(violation));
         }
         if !play.controls().is_guided && !play.is_scripted() {
-            // Most endings are shorter. A long caption can scroll by a line for the others.
-            let n_lines = window.n_sentence_lines - i32::from(self.is_caption_long);
-            let ending = n_lines * line + window.row_height;
-            fullest = fullest.max(kept + ending);
+            // In a reader's own run, a verdict or the buttons of an ending follow the sentence.
+            fullest = fullest.max(kept + window.n_sentence_lines * line + window.row_height);
         }
         fullest + buttons
     }
