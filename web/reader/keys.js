@@ -26,8 +26,8 @@ function isOwned(target, name) {
 }
 
 /**
- * Whether the slide, or the focused panel or box of text, can still scroll in the direction of the key. Scrolling
- * then takes precedence over moving on.
+ * Whether the slide, or the focused panel or box of text, can still scroll in the direction of the
+ * key. Scrolling then takes precedence over moving on.
  * @type {(target: Element, name: string) => boolean}
  */
 function scrolls(target, name) {
