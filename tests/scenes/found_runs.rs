@@ -551,7 +551,7 @@ fn a_message_is_lost_if_its_sender_or_its_receiver_is_isolated_when_it_would_arr
     // An isolated actor is marked as such on paper and in the diagram. If it is isolated from the
     // start, the opening picture shows it too.
     assert!(
-        slide.contains("class=\"cut\" d=\"M315 "),
+        slide.contains("class=\"cut\" d=\"M247 "),
         "the lane of who is isolated is marked"
     );
     let paper = page_html(&site, "print.html");

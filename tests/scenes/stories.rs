@@ -175,9 +175,9 @@ fn without_adopt_the_story_of_slide_23_elects_the_other_request() {
 #[test]
 fn a_translated_story_is_the_same_run() {
     let scenes = String::from_utf8(read_content_file("scenes.toml")).expect("it is text");
-    let said = "P3 has the higher serial 3, so A2 does promise.";
+    let said = "P3 has the higher serial 3, so A2 promises,";
     assert!(scenes.contains(said));
-    let german = "P3 hat die höhere Nummer 3, also verspricht A2 es.";
+    let german = "P3 hat die höhere Nummer 3, also verspricht A2 es,";
     let german = reference_runs::parse_deck_scenes_in_language(
         "de",
         scenes.replace(said, german).as_bytes(),

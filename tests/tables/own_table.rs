@@ -105,8 +105,8 @@ fn the_pictures_of_our_table_follow_their_texts_when_rows_are_renumbered() {
     assert_eq!(messages, "");
     assert!(!has_picture(&site, "11.html"));
     let acceptors = page_html(&site, "13.html");
-    assert!(acceptors.contains("Acceptors vote") && acceptors.contains("says: “a majority”"));
-    assert!(acceptors.contains("<a href=\"23.html\">demo with three"));
+    assert!(acceptors.contains("Acceptors vote") && acceptors.contains("has answered both"));
+    assert!(page_html(&site, "18.html").contains("<a href=\"14.html\">choose between two"));
 }
 
 #[test]

@@ -48,7 +48,8 @@ fn build_payment(name: &str, keys: &str, sentence: &str) -> PathBuf {
          budget = {{ states = 200, orders = 5 }}\n{keys}\n\
          story = [{{ say = \"{sentence}\", do = \"client 1\", until = \"rest\" }}]\n"
     );
-    let slides = "title\tsubtitle\tscene\nDoes it arrive?\tA slide.\ta\n";
+    // The last slide would also have room for the reader's score.
+    let slides = "title\tsubtitle\tscene\nDoes it arrive?\tA slide.\ta\nThe end\tThat is all.\t\n";
     build_with_protocols(name, slides, &scenes, &[("p", PAYMENT)], &[])
 }
 

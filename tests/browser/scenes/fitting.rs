@@ -38,12 +38,13 @@ pub async fn band_has_room_on_a_phone(browser: &mut Browser) {
     browser.wait_for(TEXT_FITS).await;
 }
 
-/// On a laptop, their controls take no more from the picture than the usual band does.
+/// On a laptop, their controls take no row of their own from the picture.
 pub async fn games_and_exercises_leave_the_picture_its_room(browser: &mut Browser) {
     browser.set_viewport(1366, 650).await;
-    for (lesson, page) in [("one-seat", 3), ("raft", 19), ("raft", 11)] {
+    // The homework has a fourth line of text beside its controls.
+    for (lesson, page, least) in [("one-seat", 3, 380), ("raft", 19, 360), ("raft", 11, 380)] {
         open_page(browser, lesson, page, "").await;
-        let fits = format!("{TEXT_FITS} && {PICTURE_HEIGHT} >= 380");
+        let fits = format!("{TEXT_FITS} && {PICTURE_HEIGHT} >= {least}");
         assert_eq!(browser.eval(&fits).await, true, "{lesson} {page}");
     }
 }

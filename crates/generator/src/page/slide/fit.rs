@@ -112,7 +112,7 @@ pub(crate) fn largest_fitting_headline_size(text: &str) -> i32 {
     })
 }
 
-/// Returns the number of lines of a slide's headline on a phone, or of its question if that has more.
+/// Returns the number of lines that a slide's headline or its question takes on a phone.
 pub(crate) fn count_headline_lines_on_phone(slide: &Slide) -> usize {
     let count =
         |text| WordWidths::measure(text).count_wrapped_lines(PHONE_HEADLINE_FONT_SIZE, PHONE_WIDTH);

@@ -108,8 +108,8 @@ impl PageRenderer<'_> {
     }
 }
 
-/// Returns the CSS rules that fit the texts of a slide. `--fits` is the largest font size at which a
-/// headline has one line, in multiples of `--unit`.
+/// Returns the CSS rules that fit the texts of a slide. `--fits` is the largest font size at which
+/// a headline has one line, in multiples of `--unit`.
 pub(super) fn fitting_font_size_css(
     heading: &str,
     slide: &Slide,

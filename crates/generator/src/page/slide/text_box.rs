@@ -347,8 +347,8 @@ impl<'a> Texts<'a> {
         heights.max().unwrap_or(0)
     }
 
-    /// Returns the height of the text and the buttons at the opening, after a sentence of the story,
-    /// or at the end of a reader's own run, whichever is greatest.
+    /// Returns the height of the text and the buttons at the opening, after a sentence of the
+    /// story, or at the end of a reader's own run, whichever is greatest.
     fn fullest_height_of_run(&self, window: Window, width: i32, font_size: i32) -> i32 {
         let Some(run) = &self.scene.run else { return 0 };
         let play = &run.play;
