@@ -282,6 +282,112 @@ fn a_style_sheet_that_may_hide_something_gets_a_warning() {
     }
 }
 
+fn build_quiz(sheet: &str, style: &str) -> (String, String) {
+    let text = format!(
+        "<html><head><style>{sheet}</style></head><body><div class=quiz><p>Question</p>\
+         <p class='a b' style='{style}'>Answer</p></div></body></html>"
+    );
+    build_slide("A", &text)
+}
+
+#[test]
+fn styles_hide_what_they_hide_in_a_browser() {
+    for (sheet, style) in [
+        (".a { color: red; /* Note: later */ display: none }", ""),
+        (".a { display /* ; } */ : /**/ none }", ""),
+        (
+            ".a { content: '}'; background: url(a;b); display: none }",
+            "",
+        ),
+        (".a { display: none !important } .b { display: block }", ""),
+        (".a { display: none ! IMPORTANT; display: block }", ""),
+        (".a { display: none !important }", "display: block"),
+        (".a { display: none } .b { display: blok }", ""),
+        (".a { display: none } .b, :unknown { display: block }", ""),
+        (".a { i:hover { color: red } display: none }", ""),
+        (":is(i, b), .a { DISPLAY: NONE", ""),
+        (r".\61 { d\69splay: n\6f ne }", ""),
+        ("@layer x, y; @media screen { .a { display: none } }", ""),
+        (".a { font: 0/0 a }", ""),
+        (".a { height: 0 }", "overflow: hidden"),
+        ("", "/* a: b */ opacity: 0 !important; opacity: 1"),
+        ("", r"color: rgba(0, 0, 0, /* none */ 0); c\6flor: "),
+    ] {
+        let (page, messages) = build_quiz(sheet, style);
+        assert!(page.contains("Question"), "{sheet} {style}");
+        assert!(!page.contains("Answer"), "{sheet} {style}");
+        assert!(messages.contains("left out"), "{sheet} {style}");
+    }
+}
+
+#[test]
+fn styles_that_cannot_be_evaluated_get_a_warning() {
+    let deep = format!("{}display: none", ".a {".repeat(2_000));
+    let deep_value = format!(".a {{ opacity: {}0 }}", "calc(".repeat(2_000));
+    for (sheet, style) in [
+        ("@layer base { .a { display: none } }", ""),
+        ("@supports (color: red) { .a { display: none } }", ""),
+        ("@container (width > 0) { .a { opacity: 0 } }", ""),
+        ("@scope (.quiz) { .a { display: none } }", ""),
+        ("@MEDIA print, screen { .a { display: none } }", ""),
+        ("@import 'answers.css';", ""),
+        (".quiz { .a { display: none } }", ""),
+        (".quiz { p:last-child { display: none } }", ""),
+        (".a { &.b { display: none } }", ""),
+        (".a { @media (width > 0) { display: none } }", ""),
+        ("[class~=a] { display: none }", ""),
+        (".a::first-line { font-size: 0 }", ""),
+        (".quiz .a { height: 0 } .quiz .b { overflow: hidden }", ""),
+        (":root { --shown: none } .a { display: var(--shown) }", ""),
+        (".a { animation: fade 0s forwards }", ""),
+        ("", "--ink: transparent; color: var(--ink)"),
+        ("", "display: var(--shown, none)"),
+        ("", "opacity: calc(1 - 1)"),
+        (&deep, ""),
+        (&deep_value, ""),
+    ] {
+        let (page, messages) = build_quiz(sheet, style);
+        assert!(page.contains("Answer"), "{sheet} {style}");
+        assert!(messages.contains("may hide"), "{sheet} {style}");
+    }
+}
+
+#[test]
+fn styles_that_hide_nothing_get_no_warning() {
+    for (sheet, style) in [
+        ("/* .a { display: none } */", ""),
+        (".a { content: ';display: none;' }", ""),
+        (".a { display: block !important } p.b { display: none }", ""),
+        (
+            ".a { display: none !important }",
+            "display: block !important",
+        ),
+        (".a::before, .a:after, [hidden] { display: none }", ""),
+        ("@layer base { .a { color: red } .c { display: none } }", ""),
+        (".c { &:hover { display: none } }", ""),
+        ("@keyframes appear { from { opacity: 0 } }", ""),
+        (":root { --ink: #111 } .a { color: var(--ink) }", ""),
+        (
+            "",
+            "color: rgb(0 0 0 / var(--a)); font-size: calc(1em + 2vw)",
+        ),
+    ] {
+        let (page, messages) = build_quiz(sheet, style);
+        assert!(page.contains("Answer"), "{sheet} {style}");
+        assert_eq!(messages, "", "{sheet} {style}");
+    }
+}
+
+#[test]
+fn a_crafted_style_sheet_is_cheap() {
+    let sheet = format!("{}p{{{}}}", "p,".repeat(8_000), "top:0;".repeat(2_600));
+    assert!(build_quiz(&sheet, "").0.contains("Answer"));
+
+    let (sheet, body) = ("p{top:0}".repeat(1_000), "<p>a".repeat(1_000));
+    let text = format!("<html><head><style>{sheet}</style></head><body>{body}</body></html>");
+    assert!(build_slide("A", &text).1.contains("may hide"));
+}
+
 #[test]
 fn the_visible_cells_of_a_table_stay_under_their_headings() {
     let header = "<tr><th>a<th>b<th>c";

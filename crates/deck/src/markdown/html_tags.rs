@@ -4,10 +4,10 @@
 
 use crate::markdown::expand_line_ending_br_tags;
 use cssparser::{Delimiter, ParseError, ToCss};
+use html5ever::Attribute;
 use html5ever::tokenizer::{
     BufferQueue, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer, TokenizerOpts,
 };
-use html5ever::{Attribute, QualName, local_name, ns};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -69,20 +69,6 @@ impl FoundTag {
             last = Some(words.join(" ").to_lowercase());
         });
         last
-    }
-
-    /// Returns a copy with another style.
-    pub fn with_style(&self, style: &str) -> FoundTag {
-        let style = Attribute {
-            name: QualName::new(None, ns!(), local_name!("style")),
-            value: style.into(),
-        };
-        FoundTag {
-            name: self.name.clone(),
-            // Of two attributes with one name, the first counts.
-            attributes: [&[style], &self.attributes[..]].concat(),
-            ..FoundTag::default()
-        }
     }
 
     /// Calls `visit` for each declaration of a property, with a parser for what follows the colon.

@@ -57,7 +57,7 @@ pub(crate) fn convert_html<'a>(
             .help(MOVE_NOTES_HINT),
             Loss::StyleSheet => Diagnostic::warning(
                 span,
-                "this style sheet may hide some of the text, but the slide shows all of it",
+                "this style or style sheet may hide some text, but the slide shows all of it",
             )
             .help("check the slide, and delete what readers must not see"),
             Loss::Numbering => {
