@@ -27,3 +27,13 @@ export function press(key) {
   const event = new KeyboardEvent("keydown", { ...key, bubbles: true, cancelable: true });
   document.body.dispatchEvent(event);
 }
+
+/**
+ * Takes the focus from a control that the mouse has clicked, which would else keep keys such as
+ * Space from the slide.
+ * @param {MouseEvent} click
+ */
+export function releaseFocus({ detail, target }) {
+  const control = /** @type {Element} */ (target).closest?.("button, summary, #notes");
+  if (detail) /** @type {HTMLElement | null} */ (control)?.blur();
+}

@@ -9,16 +9,16 @@
  * @typedef {OfSlide & { curtain: string, tool: string }} Shown
  * @typedef {Asked & { curtain?: string, tool?: string }} Wanted
  */
-import { OPENING } from "../framed.js";
+import { OPENING, tellSlide } from "../framed.js";
 import { HOME, isHome } from "../origin.js";
-import { DECK, isPage, openSimulator } from "./frame.js";
+import { DECK, isPage } from "./frame.js";
 
 /**
  * The valid parts of a request: pages of the deck, runs (which the pages validate themselves),
  * curtains, tools and keys.
  * @type {(asked: any) => Wanted}
  */
-export function proper({ name, run, speed, curtain, tool, tab, view, guess, key, of }) {
+export function proper({ name, run, speed, curtain, tool, tab, view, guess, simulates, key, of }) {
   /** @type {Wanted} */
   const wanted = {};
   if (isPage(name)) wanted.name = name;
@@ -29,6 +29,7 @@ export function proper({ name, run, speed, curtain, tool, tab, view, guess, key,
   if (/^\w+$/.test(tab ?? "-")) wanted.tab = tab;
   if (view >= 0) wanted.view = Number(view);
   if (guess >= 0) wanted.guess = Number(guess);
+  if (simulates) wanted.simulates = true;
   if (isPage(of)) wanted.of = of;
   if (key) {
     wanted.key = { key: `${key.key}`, code: `${key.code || ""}`, shiftKey: !!key.shiftKey };
@@ -38,7 +39,7 @@ export function proper({ name, run, speed, curtain, tool, tab, view, guess, key,
 
 /** What a window shows before its first slide. */
 export const BLANK = {
-  name: "", run: "", speed: 1, curtain: "", tool: "", tab: "", view: 0, guess: 0,
+  name: "", run: "", speed: 1, curtain: "", tool: "", tab: "", view: 0, guess: 0, simulates: false,
 };
 
 /**
@@ -63,8 +64,10 @@ export function audienceOf(token, show, takeInk) {
     const { key: _, of, ...kept } = wanted;
     // A different slide may be shown by now.
     if (of && of !== shown.name) return tell();
+    // Both windows may ask for the simulator, which must load only once.
+    if (kept.simulates && shown.simulates) return tell();
     // A new slide starts by showing everything, and without a guess.
-    if (kept.name) Object.assign(kept, { view: 0, guess: kept.guess ?? 0 });
+    if (kept.name) Object.assign(kept, { view: 0, guess: kept.guess ?? 0, simulates: false });
     Object.assign(shown, kept, { version: shown.version + 1 });
     show(shown, wanted);
     tell();
@@ -73,7 +76,7 @@ export function audienceOf(token, show, takeInk) {
     const { source, data } = event;
     if (!isHome(event) || data?.talk !== token) return;
     if (data.ink) takeInk(data.ink);
-    if (data.simulates) openSimulator(`#${shown.name}${shown.run}`);
+    if (data.scroll) tellSlide({ scroll: data.scroll });
     if (!data.asks) return;
     const begins = !isTalk();
     // If the presenter's window is being reloaded when its message arrives, `source` is missing.
@@ -114,7 +117,7 @@ export function presenterOf(token, show, newToken, takeInk) {
     const { source, data } = event;
     if (!isHome(event) || !token || data?.talk !== token) return;
     if (data.ink) takeInk(data.ink);
-    if (data.simulates) openSimulator("#presenter");
+    if (data.scroll) tellSlide({ scroll: data.scroll });
     if (!data.shown) return;
     audience = source || audience;
     heard = performance.now();

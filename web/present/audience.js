@@ -4,26 +4,18 @@
  * @import { Shown, Wanted } from "./agreement.js"
  */
 import { find, findAll } from "../make.js";
+import { changeAddress } from "../address.js";
 import { keepAwake } from "../awake.js";
 import { audienceOf } from "./agreement.js";
 import { hasKeys, hearSlide, showSlide, takeKeys, tellSlide, WINDOW } from "../framed.js";
 import { knownToken, newToken, stored } from "../stored.js";
-import { DECK, isPage, nameFrame, openSimulator, pageNamed } from "./frame.js";
+import { DECK, isPage, nameFrame, pageNamed } from "./frame.js";
 import { relayInk } from "./ink.js";
 
 /** One tab may show several decks, one after the other. */
 const RUNS_KEY = `synod-shown ${location.pathname}`;
 
 const BUTTONS_VISIBLE_MS = 2000;
-
-/** @type {(how: "pushState" | "replaceState", hash: string) => void} */
-function setAddress(how, hash) {
-  try {
-    history[how](null, "", hash);
-  } catch {
-    // A viewer may show the file in `srcdoc`, where it has no address.
-  }
-}
 
 function toggleFullScreen() {
   if (document.fullscreenElement) document.exitFullscreen();
@@ -38,7 +30,8 @@ function listen(lift) {
   addEventListener("keydown", (event) => {
     const { key, code, shiftKey, ctrlKey, metaKey, altKey, repeat, target } = event;
     const element = /** @type {Partial<Element>} */ (target);
-    if (ctrlKey || metaKey || altKey || element.closest?.("button") || lift()) return;
+    const isOwned = element.closest?.("button") && /^( |Enter|Tab|Shift)$/.test(key);
+    if (ctrlKey || metaKey || altKey || isOwned || lift()) return;
     // A key that is held down would go on after it is released.
     if (!(repeat && hasKeys())) tellSlide({ key: { key, code, shiftKey } });
   });
@@ -61,11 +54,12 @@ function updateSlide(now, wanted, isTalk, tellRun) {
 
   if (wanted.name) {
     const address = `#${now.name}`;
-    if (!location.hash.startsWith(address)) setAddress("pushState", address);
+    if (!location.hash.startsWith(address)) changeAddress("pushState", null, address);
     document.title = pageNamed(now.name)?.title || document.title;
     nameFrame(DECK.shared && !isTalk ? "synod-talk-reader" : "synod-talk");
     showSlide(now.name);
-  } else if (wanted.run !== undefined) tellRun(now);
+  } else if (wanted.simulates) showSlide(now.name, true);
+  else if (wanted.run !== undefined) tellRun(now);
   else if (wanted.tab) tellSlide({ tab: wanted.tab });
   else if (wanted.tool !== undefined) tellSlide({ tool: wanted.tool });
   else if (wanted.view !== undefined) tellSlide({ view: wanted.view });
@@ -95,7 +89,7 @@ function watchButtons(does) {
 
 /** Starts by showing the slide and run in an address. @type {(hash: string) => void} */
 export function startAudience(hash) {
-  const [, name = "", run] = hash.match(/^#?([\w.-]*)(#.*)?$/) || [];
+  const [, name = "", view, run] = hash.match(/^#?([\w.-]*)(?:#view=(\d+))?(#.*)?$/) || [];
   const ink = relayInk(() => shown, (message) => send(message));
 
   /** @type {Record<string, (said?: any) => void>} */
@@ -106,6 +100,7 @@ export function startAudience(hash) {
       ink.restore();
     },
     ink: ink.share,
+    scrolled: ({ scroll }) => send({ scroll }),
     tool: ({ tool }) => change({ tool }),
     pointer: () => change({ tool: shown.tool === "pointer" ? "" : "pointer" }),
     pen: () => change({ tool: shown.tool === "pen" ? "" : "pen" }),
@@ -116,12 +111,8 @@ export function startAudience(hash) {
     presenter: () => open("#presenter", "synod-presenter", "popup,width=1280,height=800"),
     black: () => change({ curtain: "black" }),
     white: () => change({ curtain: "white" }),
-    simulate({ hash }) {
-      send({ simulates: true });
-      openSimulator(`#${shown.name}${hash}`);
-    },
     link(link) {
-      setAddress("replaceState", `#${shown.name}${link}`);
+      changeAddress("replaceState", null, `#${shown.name}${link}`);
       navigator.clipboard?.writeText(location.href).catch(() => {});
     },
   };
@@ -169,8 +160,9 @@ export function startAudience(hash) {
   const first = isPage(name) ? name : DECK.pages[0].name;
   // Homework reads a link that was handed in from the address.
   const handedIn = run?.startsWith("#homework=") ? run : "";
-  setAddress("replaceState", `#${first}${handedIn}`);
+  changeAddress("replaceState", null, `#${first}${handedIn}`);
   // A reader who has been forwarded from a baked slide keeps the guess that the page has stored.
   const guess = DECK.shared && run ? -1 : 0;
   change({ name: first, run: handedIn ? "" : run || runs[first] || "", guess });
+  if (view) change({ view: Number(view) });
 }

@@ -8,10 +8,10 @@ import { pageOfLink } from "../links.js";
 import { find, findAll, make } from "../make.js";
 import { word } from "../words.js";
 import { BLANK, presenterOf } from "./agreement.js";
-import { hearSlide, showSlide, tellSlide } from "../framed.js";
-import { keyName } from "../keyboard.js";
+import { hearSlide, showSlide, tellSlide, WINDOW } from "../framed.js";
+import { keyName, releaseFocus } from "../keyboard.js";
 import { knownToken, newToken, stored } from "../stored.js";
-import { DECK, load, nameFrame, openSimulator } from "./frame.js";
+import { DECK, load, nameFrame } from "./frame.js";
 import { relayInk } from "./ink.js";
 import { asTime, paceOf, stepsTo } from "./pace.js";
 
@@ -78,6 +78,7 @@ function drawNotes(nth) {
   const notes = find("#notes");
   const note = findAll("template.note")[nth];
   notes.textContent = DECK.pages[nth]?.notes ?? (DECK.hasNotes ? "" : notes.dataset.none);
+  notes.scrollTop = 0;
   find(".desk").classList.toggle("without-notes", !DECK.pages.some((page) => page.notes));
 
   if (!note?.content.hasChildNodes()) return;
@@ -94,6 +95,19 @@ function drawPage(nth) {
   find(".next").classList.toggle("last", !next);
   drawNotes(nth);
   find("#place").textContent = page?.place ?? "";
+}
+
+/**
+ * Whether the browser or the focused control needs the key. None gets Page Up, Page Down, ← or →,
+ * which clickers send.
+ * @type {(target: Element, name: string) => boolean}
+ */
+function isOwned(target, name) {
+  if (/^(Tab|Shift|CapsLock|NumLock)$/.test(name)) return true;
+  if (target.matches("#minutes")) return /^(\d|Backspace|Delete|Home|End|Unidentified)$/.test(name);
+  if (target.matches("button, summary")) return name === "Enter" || name === "Space";
+  if (target.matches("a[href]") && name === "Enter") return true;
+  return !!target.closest("#notes") && /^(ArrowUp|ArrowDown|Home|End)$/.test(name);
 }
 
 /**
@@ -115,18 +129,24 @@ function listen(does, press) {
     button.addEventListener("click", () => does[`${dataset.do}`]());
   }
 
+  addEventListener("click", releaseFocus);
+
   addEventListener("keydown", (event) => {
-    const target = /** @type {Element} */ (event.target);
-    const isOwned = target.closest("input, #notes");
-    if (event.ctrlKey || event.metaKey || event.altKey || isOwned) return;
-    if (target.closest("button") && /^( |Enter)$/.test(event.key)) return;
+    const target = /** @type {HTMLElement} */ (event.target);
+    const name = keyName(event);
+    if (event.ctrlKey || event.metaKey || event.altKey || isOwned(target, name)) return;
     event.preventDefault();
+    // From now on, digits are the number of a slide.
+    if (target.matches("#minutes")) target.blur();
 
     const { key, code, shiftKey } = event;
-    const name = keyName(event);
     if (/^[.B]$/.test(name)) does.black();
     else if (name === "W") does.white();
-    else press({ key, code, shiftKey });
+    else if (/^[?G]$/.test(name)) {
+      // These open a dialog, which is for the speaker.
+      WINDOW.frame.contentWindow?.focus();
+      tellSlide({ key: { key, code, shiftKey } });
+    } else press({ key, code, shiftKey });
   });
 }
 
@@ -195,7 +215,9 @@ export function startPresenter() {
   const show = (now) => {
     const isNew = now.name !== shown.name;
     if (shown.name && (isNew || now.run?.startsWith("#play"))) clock.startOnce();
-    Object.assign(shown, now);
+    const { simulates = false } = now;
+    if (!isNew && simulates !== shown.simulates) showSlide(shown.name, simulates);
+    Object.assign(shown, now, { simulates });
     markButtons(now);
     ink.update();
     if (!isNew) {
@@ -205,7 +227,7 @@ export function startPresenter() {
     }
 
     shown.nth = DECK.pages.findIndex(({ name }) => name === now.name);
-    showSlide(shown.name);
+    showSlide(shown.name, simulates);
     does.told({ beat: 0, next: "" });
     drawPage(shown.nth);
     pass();
@@ -234,16 +256,13 @@ export function startPresenter() {
       find("#ahead").textContent =
         next || DECK.pages[shown.nth + 1]?.heading || find(".next p").textContent;
     },
+    scrolled: ({ scroll }) => send({ scroll }),
     visit: (page) => want({ name: page.split("#")[0], run: "" }),
     back: () => press({ key: "PageUp", shiftKey: false }),
     next: () => press({ key: "PageDown", shiftKey: false }),
     black: () => curtain("black"),
     white: () => curtain("white"),
     open: () => reopen(shown.name || DECK.pages[0].name, shown.run),
-    simulate() {
-      send({ simulates: true });
-      openSimulator("#presenter");
-    },
     ...clockActions(clock, pass),
   };
 

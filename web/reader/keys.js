@@ -1,5 +1,5 @@
 /** Handles key presses. */
-import { boxOf, find } from "../make.js";
+import { boxOf, find, findAll } from "../make.js";
 import { keyName, press } from "../keyboard.js";
 import { isLeaving, keep, takeKept } from "../pressed.js";
 import { fill, word } from "../words.js";
@@ -7,14 +7,20 @@ import { actionOf, DO } from "./actions.js";
 import { jump } from "./go.js";
 import { say } from "./say.js";
 import { liftCurtain } from "./screen.js";
+import { scrollDown, scrollUp } from "./scroll.js";
 import { passOn } from "./stay.js";
-import { isAbove, tellTalk } from "./talk.js";
+import { hasAudience, isAbove, shareScrolling, tellTalk } from "./talk.js";
 
 /**
  * Whether the focused control needs the key itself.
  * @type {(target: Element, name: string) => boolean}
  */
 function isOwned(target, name) {
+  // Wherever the speaker has clicked, the keys of a clicker lead on.
+  if (hasAudience() && /^(Page(Up|Down)|Arrow(Left|Right))$/.test(name)) {
+    const field = "textarea, [contenteditable], input:not([type=range], [type=checkbox])";
+    return name.startsWith("Arrow") && target.matches(field);
+  }
   // A clicker sends these, and a field of one line has no use for them.
   if (target.matches("input:not(dialog *)") && /^Page(Up|Down)$/.test(name)) return false;
   if (target.closest(".menu, .pick") && /^(Page(Up|Down)|Arrow(Left|Right))$/.test(name)) {
@@ -75,20 +81,29 @@ export function onKey(event) {
     return say(jump(Number(number)));
   }
 
-  if (isOwned(/** @type {Element} */ (event.target), name)) return;
+  const target = /** @type {Element} */ (event.target);
+  if (isOwned(target, name)) return;
   if (/^[0-9]$/.test(name)) {
     typed = (number + name).slice(-7);
     return say(fill(word("typed"), { n: typed }));
   }
 
   const action = actionOf(name);
-  // A key passed on by another window does not scroll.
-  if (!action || (event.isTrusted && scrolls(/** @type {Element} */ (event.target), name))) return;
+  if (!action) return;
+  // The browser scrolls for a reader. A speaker leaves it only the arrows in a focused panel.
+  const isForBrowser = !hasAudience() || (name.startsWith("Arrow") && target.closest("section"));
+  if (event.isTrusted && isForBrowser && scrolls(target, name)) return;
   event.preventDefault();
 
   // In a talk, the window decides about these keys, because the next key may already be meant for
   // another slide.
   const { key, code, shiftKey } = event;
-  const leads = event.isTrusted && /^(next|prev)$/.test(action);
-  if (!leads || !tellTalk({ press: { key, code, shiftKey } })) DO[action]();
+  const leads = /^(next|prev)$/.test(action);
+  const isSpeaking = leads && hasAudience();
+  if (isSpeaking) for (const dialog of findAll("dialog")) dialog.close();
+  if (leads && event.isTrusted && tellTalk({ press: { key, code, shiftKey } })) return;
+
+  // The audience first sees the rest of a long slide.
+  if (isSpeaking && (action === "next" ? scrollDown() : scrollUp())) shareScrolling();
+  else DO[action]();
 }

@@ -1,12 +1,14 @@
 /** Connects a slide with the window of a talk. */
 import { pageOfLink } from "../links.js";
 import { find, findAll } from "../make.js";
-import { press } from "../keyboard.js";
+import { press, releaseFocus } from "../keyboard.js";
 import { HOME, isHome } from "../origin.js";
+import { root } from "../root.js";
 import { knownToken, newToken } from "../stored.js";
 import { DO } from "./actions.js";
 import { pageOf, states } from "./deck.js";
 import { markFull } from "./quiet.js";
+import { scrollPositions, scrollToPositions, watchScrolling } from "./scroll.js";
 
 /** Whether the slide is above another page, which stays open; see stay.js. */
 export const isAbove = window.name === "synod-above";
@@ -15,6 +17,11 @@ export const isAbove = window.name === "synod-above";
  * navigation and the address.
  */
 export const inTalk = isAbove || /^synod-(talk|preview)/.test(window.name);
+
+/** Whether the slide is in one of the two windows of a talk. */
+const isInTalkWindow = /^synod-talk(-presenter)?$/.test(window.name);
+/** Whether a speaker shows the slide, in two windows or in full screen. */
+export const hasAudience = () => isInTalkWindow || "full" in root.dataset;
 
 /** The number of this slide; NaN on a page that is not a slide. */
 export const hereNumber = () => Number(find("main")?.dataset.slide ?? NaN);
@@ -33,6 +40,9 @@ export function tellTalk(message) {
   if (inTalk) parent.postMessage({ here: hereName(), ...message }, HOME);
   return inTalk;
 }
+
+/** Lets the other window of the talk scroll as far as this one. */
+export const shareScrolling = () => tellTalk({ do: "scrolled", scroll: scrollPositions() });
 
 /**
  * Opens the presenter's window, and shows this slide in a window that can stay in full screen. The
@@ -57,6 +67,7 @@ export function present(name = hereName(), run = location.hash) {
 export const HEAR = {
   key: press,
   full: markFull,
+  scroll: scrollToPositions,
 };
 
 /** Listens to the window of the talk. */
@@ -80,6 +91,11 @@ export function listenToTalk() {
       if (!data.mark) tellTalk({ heard: true });
     }
   });
+
+  if (isInTalkWindow) {
+    watchScrolling(shareScrolling);
+    addEventListener("click", releaseFocus);
+  }
 
   addEventListener("mousemove", ({ movementX }) => movementX && tellTalk({ do: "mouse" }));
   // The audience's window has no buttons. In a picture that plays, clicks mean something else.

@@ -244,16 +244,18 @@ pub async fn talk_forwards_as_a_whole(browser: &mut Browser) {
             &talk.audience
         };
         talk.press_key(asking, "k").await;
+        // Only the simulator has a list of views, in which the first actor's is chosen.
+        talk.wait_until_both_show("5|2|1|").await;
+        talk.press_key(&talk.presenter, "ArrowRight").await;
+        talk.wait_until_both_show("5|3|1|").await;
+        // A window that had loaded another page would have left full screen.
         for window in [&talk.audience, &talk.presenter] {
             talk.switch_to(window).await;
-            browser
-                .wait_for("location.pathname.endsWith('/deck.html')")
-                .await;
+            let stays = "location.pathname.endsWith('/present.html')";
+            assert_eq!(browser.eval(stays).await, true);
         }
-        // Only the simulator has a list of views, in which the first is chosen.
-        talk.wait_until_both_show("5|2|0|").await;
-        talk.press_key(&talk.presenter, "ArrowRight").await;
-        talk.wait_until_both_show("5|3|0|").await;
+        talk.reload(&talk.presenter).await;
+        talk.wait_until_both_show("5|3|1|").await;
 
         talk.switch_to(&talk.presenter).await;
         browser
@@ -448,7 +450,11 @@ async fn start_talk_with_stories<'b>(browser: &'b Browser, deck_name: &str) -> T
     let slides = HEADER.to_string() + &rows.collect::<String>();
     let deck_name = format!("{deck_name}-{}", browser.engine.name);
     let deck = build_with_protocols(&deck_name, &slides, STORIES, &[("echo", ECHO)], &[]);
-    browser.open(&file_url(&deck, "present.html")).await;
+    start_talk_at(browser, &file_url(&deck, "present.html")).await
+}
+
+async fn start_talk_at<'b>(browser: &'b Browser, url: &str) -> Talk<'b> {
+    browser.open(url).await;
     browser
         .wait_for("!!document.documentElement.dataset.window")
         .await;
@@ -477,6 +483,24 @@ impl Talk<'_> {
                 assert!(begun.elapsed() < TIMEOUT, "{seen} instead of {expected}");
                 tokio::time::sleep(Duration::from_millis(50)).await;
             }
+        }
+    }
+
+    /// Waits until a script in the frame of a window returns a value that passes a test.
+    async fn wait_in_frame(
+        &self,
+        window: &WindowHandle,
+        script: &str,
+        passes: impl Fn(&Value) -> bool,
+    ) -> Value {
+        let begun = Instant::now();
+        loop {
+            let seen = self.eval_in_frame(window, script).await;
+            if passes(&seen) {
+                return seen;
+            }
+            assert!(begun.elapsed() < TIMEOUT, "{script} stays {seen}");
+            tokio::time::sleep(Duration::from_millis(50)).await;
         }
     }
 
@@ -576,6 +600,92 @@ pub async fn keys_move_both_windows_by_one_beat(browser: &mut Browser) {
         browser.wait_for(&is).await;
     }
     talk.wait_for_beat(3, 2).await;
+    talk.close_presenter().await;
+}
+
+/// Starts a talk with long notes, whose third slide is a long list. The fourth has a picture with a
+/// long caption.
+async fn start_talk_with_long_texts<'b>(browser: &'b Browser, deck_name: &str) -> Talk<'b> {
+    let list = "- A point<br>".repeat(60);
+    let words = "The client asks, and then it waits. ".repeat(80);
+    let rows = ["Text", "Text", &list, &words, "Text"]
+        .into_iter()
+        .zip(0..)
+        .map(|(text, state)| format!("{state}\tTitle\t{text}\t{list}\n"));
+    let slides = "state\ttitle\tsubtitle\tnotes\n".to_string() + &rows.collect::<String>();
+    let deck = build_with_protocols(deck_name, &slides, STORIES, &[("echo", ECHO)], &["--notes"]);
+    start_talk_at(browser, &file_url(&deck, "present.html")).await
+}
+
+/// No control of the presenter's window keeps the keys of a clicker, and Tab reaches all of them.
+pub async fn clicker_works_wherever_the_focus_is(browser: &mut Browser) {
+    let talk = start_talk_with_long_texts(browser, "clicker-focus").await;
+    talk.wait_for_beat(0, 0).await;
+    let press = async |key: Key| browser.press_keys(&char::from(key).to_string()).await;
+    let notes = "document.querySelector('#notes')";
+
+    for (control, typed, on, back) in [
+        ("#minutes", "2", Key::PageDown, Key::PageUp),
+        ("#minutes", "0", Key::Right, Key::Left),
+        ("#notes", "", Key::Down, Key::Up),
+        ("[data-do=zero]", "", Key::Space, Key::PageUp),
+        ("#timer", "?", Key::Right, Key::PageUp),
+    ] {
+        browser.click(control).await;
+        browser.press_keys(typed).await;
+        let scroll = format!("({notes}.scrollTop = 50, {notes}.scrollTop > 0)");
+        assert_eq!(browser.eval(&scroll).await, true);
+        press(on).await;
+        talk.wait_for_beat(1, 0).await;
+        assert_eq!(browser.eval(&format!("{notes}.scrollTop")).await, 0);
+        press(back).await;
+        talk.wait_for_beat(0, 0).await;
+    }
+    let minutes = "document.querySelector('#minutes').value";
+    assert_eq!(browser.eval(minutes).await, "20");
+
+    browser
+        .eval("document.querySelector('[data-do=clock]').focus()")
+        .await;
+    for control in ["[data-do=zero]", "#minutes", "#notes", "[data-do=back]"] {
+        press(Key::Tab).await;
+        let has_focus = format!("document.activeElement.matches('{control}')");
+        assert_eq!(browser.eval(&has_focus).await, true, "{control}");
+    }
+    talk.close_presenter().await;
+}
+
+/// The presenter's keys scroll to the end of a long slide or caption in both windows, and then go
+/// on.
+pub async fn audience_sees_the_end_of_a_long_slide(browser: &mut Browser) {
+    let talk = start_talk_with_long_texts(browser, "clicker-scrolls").await;
+    for slide in 0..2 {
+        talk.wait_for_beat(slide, 0).await;
+        talk.press_key(&talk.presenter, ">").await;
+    }
+    talk.wait_for_beat(2, 0).await;
+
+    for (slide, scrolled, after) in [(2, "html", (3, 0)), (3, ".said", (3, 1))] {
+        let hidden = format!(
+            "((box) => Math.round(box.scrollHeight - box.clientHeight - box.scrollTop))(
+                document.querySelector('{scrolled}'))"
+        );
+        let is_at_end = |hidden: &Value| hidden.as_i64().is_some_and(|pixels| pixels <= 3);
+
+        let mut left = talk.eval_in_frame(&talk.audience, &hidden).await;
+        assert!(!is_at_end(&left), "slide {slide} is too short");
+        while !is_at_end(&left) {
+            talk.press_key(&talk.presenter, "ArrowRight").await;
+            left = talk
+                .wait_in_frame(&talk.audience, &hidden, |now| *now != left)
+                .await;
+            talk.wait_for_beat(slide, 0).await;
+        }
+        talk.wait_in_frame(&talk.presenter, &hidden, is_at_end)
+            .await;
+        talk.press_key(&talk.presenter, "PageDown").await;
+        talk.wait_for_beat(after.0, after.1).await;
+    }
     talk.close_presenter().await;
 }
 
