@@ -180,4 +180,7 @@ test("signs and numbers that rich text would change are edited as they are typed
     assert.equal(typeOf(text), "source_block", text);
   }
   assert.equal(typeOf("1. one\n1. two"), "ordered_list");
+  assert.equal(typeOf("1. one\n  1. two"), "source_block");
+  assert.equal(parse("1. one\n  - two", "block").doc.lastChild.type.name, "source_block");
+  assert.equal(typeOf("1. one\n   - two\n2. three"), "ordered_list");
 });

@@ -81,7 +81,25 @@ export function parseInline(text) {
 function isShownAsTyped(source, tokens) {
   if (tokens[0].type === "fence") return false;
   const patterns = [LITERAL_SIGN, DATE_AT_START, IMAGE_WITH_SPACE];
-  return patterns.some((pattern) => pattern.test(source)) || hasOwnNumbers(tokens);
+  return patterns.some((pattern) => pattern.test(source))
+    || hasOwnNumbers(tokens) || hasOwnNesting(source, tokens);
+}
+
+/**
+ * Whether an item is indented enough to be nested on a slide, but not in Markdown.
+ * @param {string} source @param {Token[]} tokens
+ */
+function hasOwnNesting(source, tokens) {
+  const lines = source.split(/\r\n?|\n/);
+  const first = tokens[0].map?.[0] ?? 0;
+  let above = { level: 1, column: 0 };
+  return tokens.some(({ type, level, map }) => {
+    if (type !== "list_item_open" || !map) return false;
+    const column = (lines[map[0] - first] ?? "").search(/[^ ]|$/);
+    const isFlattened = column >= above.column + 2 && level <= above.level;
+    above = { level, column };
+    return isFlattened;
+  });
 }
 
 /** Whether a list would get other numbers if its items were counted. @param {Token[]} tokens */

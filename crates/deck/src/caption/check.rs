@@ -157,6 +157,7 @@ impl Checker {
             }
             Event::Start(Tag::List(None)) => check_mixed_list_markers(input, range.start),
             Event::Start(Tag::Item) => self.check_task_list(input, range),
+            Event::Start(Tag::TableRow) => check_line_below_table(input, range),
             Event::End(TagEnd::TableCell) => self.cell_end = range.end,
             Event::End(TagEnd::TableRow) => self.check_extra_table_cells(input, range.end),
             _ => {}
@@ -561,4 +562,16 @@ fn check_link_target(input: &mut Input<'_>, target: &str, range: Range<usize>) -
 
     input.report_error(range, message, help);
     false
+}
+
+/// Warns about a line that only belongs to a table because no empty line is above it.
+fn check_line_below_table(input: &mut Input<'_>, row: Range<usize>) {
+    let line = input.text[row.clone()].trim_end();
+    if !line.replace("\\|", "").contains('|') {
+        input.report_warning(
+            row.start..row.start + line.len(),
+            "this line is right below a table, so it becomes a row",
+            "put an empty line above it; if it is a row, start it with `|`",
+        );
+    }
 }

@@ -343,6 +343,96 @@ mod tests {
         (caption, diagnostics)
     }
 
+    /// Asserts that two texts give the same HTML, and that the first gives no warning.
+    fn assert_renders_like(text: &str, other: &str) {
+        let (html, _) = render_html_and_messages(other);
+        assert_eq!(render_html_and_messages(text), (html, Vec::new()), "{text}");
+    }
+
+    #[test]
+    fn two_spaces_nest_an_item_below_a_number() {
+        for (text, standard) in [
+            (
+                "1. a<br>  1. b<br>  2. c<br>2. d",
+                "1. a\n   1. b\n   2. c\n2. d",
+            ),
+            ("10) a\n  - b\n11) c", "10) a\n    - b\n11) c"),
+            (
+                "1. a\n  1. b\n    - c\n  2. d",
+                "1. a\n   1. b\n      - c\n   2. d",
+            ),
+            ("- a\n  1. b\n    - c", "- a\n  1. b\n     - c"),
+            ("1. a\n  • b\n  ◦ c\n2. d", "1. a\n   - b\n     - c\n2. d"),
+            (
+                "1. a\n  - b\n    ```\n    c\n    ```",
+                "1. a\n   - b\n     ```\n     c\n     ```",
+            ),
+            ("1. a\n  2. b\n  3. c", "1. a\n2. b\n3. c"),
+        ] {
+            assert_renders_like(text, standard);
+        }
+    }
+
+    #[test]
+    fn a_line_break_stays_in_the_cell_of_a_table() {
+        for tag in ["<br>", "<br/>", "<br />"] {
+            let rows = [
+                "| a~b | c |",
+                "|---|---|",
+                "| d~e | f~~g |",
+                "| h | i |",
+                "",
+                "j",
+            ];
+            let rows = rows.map(|row| row.replace('~', tag));
+            assert_renders_like(&rows.join("<br>"), &rows.join("\n"));
+        }
+        assert_renders_like("| a | b<br>|-|-<br>| c | d", "| a | b |\n|-|-|\n| c | d |");
+        assert_renders_like("|x| is 1<br>and so is |y|", "|x| is 1\nand so is |y|");
+    }
+
+    #[test]
+    fn a_line_right_below_a_table_gets_a_warning() {
+        for text in [
+            "| a | b |\n|-|-|\n| c | d |\nSource",
+            "a | b<br>--|--<br>c | d<br>Source",
+        ] {
+            let (_, messages) = render_html_and_messages(text);
+            assert_eq!(
+                messages,
+                ["this line is right below a table, so it becomes a row"]
+            );
+        }
+    }
+
+    #[test]
+    fn the_foot_of_a_table_comes_last() {
+        let [head, body, foot] = ["thead", "tbody", "tfoot"]
+            .map(|part| format!("<{part}><tr><td>{part}</td><td>1</td></tr></{part}>"));
+        assert_renders_like(
+            &format!("<table>{foot}{body}{head}</table>"),
+            &format!("<table>{head}{body}{foot}</table>"),
+        );
+    }
+
+    #[test]
+    fn inches_keep_their_mark() {
+        for (language, text, expected) in [
+            (
+                "en",
+                "a 12\" plate, \"route 66\"",
+                "a 12\" plate, “route 66”",
+            ),
+            ("en", "8½\"x11\", 5'10\"", "8½\"x11\", 5'10\""),
+            ("en", "\"a 12\" plate\"", "“a 12” plate”"),
+            ("de", "27\" und \"so\"", "27\" und „so“"),
+        ] {
+            let (caption, _) = render_in_language(language, text, TextKind::Caption);
+            let html = caption.html.replace("&quot;", "\"").replace("&#39;", "'");
+            assert_eq!(html, format!("<p>{expected}</p>"));
+        }
+    }
+
     #[test]
     fn markdown_and_roles_come_through() {
         for (text, expected) in [

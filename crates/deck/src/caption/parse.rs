@@ -8,7 +8,7 @@ use crate::caption::quotes::QuoteLocalizer;
 use crate::caption::tree::{Kind, Node, Tree};
 use crate::caption::{code_blocks, diagrams, formulas};
 use crate::markdown::as_typed::ListNumbers;
-use crate::markdown::punctuation::PunctuationTracker;
+use crate::markdown::punctuation::{PunctuationTracker, keep_unit_mark};
 use crate::markdown::tags::HtmlTag;
 use crate::markdown::{foreign_markup, markers};
 use crate::value_names::ValueNames;
@@ -239,7 +239,8 @@ impl<'a> TextParser<'a> {
             typed if self.punctuation.must_stay_literal(text, range.clone()) => typed,
             "\"" | "'" => {
                 let after = text[range.end..].chars().next();
-                self.quotes.localize_mark(words, after).unwrap_or(words)
+                let mark = keep_unit_mark(text, range.clone(), words);
+                self.quotes.localize_mark(mark, after).unwrap_or(mark)
             }
             typed => replace_control_entity(typed, words),
         };
@@ -328,8 +329,9 @@ impl<'a> TextParser<'a> {
                 Event::End(_) => depth -= 1,
                 Event::Text(words) => {
                     let typed = &self.input.text[range.clone()];
+                    let words = keep_unit_mark(self.input.text, range.clone(), &words);
                     let is_literal = self.punctuation.must_stay_literal(self.input.text, range);
-                    text.push_str(if is_literal { typed } else { &words });
+                    text.push_str(if is_literal { typed } else { words });
                 }
                 Event::Code(words) | Event::InlineMath(words) | Event::DisplayMath(words) => {
                     text.push_str(&words);

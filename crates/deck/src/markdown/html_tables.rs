@@ -23,6 +23,7 @@ pub(super) fn place_cells(nodes: &mut Vec<HtmlNode>) {
         if nodes[table].tag.name != "table" {
             continue;
         }
+        order_parts(nodes, table);
         let hidden_columns = list_hidden_columns(nodes, table);
         let is_visible =
             |column: &usize| !hidden_columns.iter().any(|range| range.contains(column));
@@ -45,6 +46,18 @@ pub(super) fn place_cells(nodes: &mut Vec<HtmlNode>) {
             }
         }
     }
+}
+
+/// Browsers draw the head first and the foot last, wherever they are in the source.
+fn order_parts(nodes: &mut [HtmlNode], table: usize) {
+    let mut parts = std::mem::take(&mut nodes[table].children);
+    parts.sort_by_key(|part| match nodes[*part].tag.name.as_str() {
+        "caption" => 0,
+        "thead" => 1,
+        "tfoot" => 3,
+        _ => 2,
+    });
+    nodes[table].children = parts;
 }
 
 struct Row {

@@ -29,6 +29,7 @@ pub(crate) mod html_to_markdown;
 mod html_tree;
 mod html_writer;
 mod latex;
+mod list_nesting;
 pub(crate) mod markers;
 mod pasted;
 pub(crate) mod punctuation;
@@ -63,8 +64,7 @@ impl PreparedMarkdown {
 
         for line in pasted::convert_lines(&normalize_list_marker_spaces(&lines)) {
             markdown.append_synthetic_text(line.insertions.before);
-            // Four spaces per level nest the item in the one above it.
-            markdown.append_synthetic_text(&"    ".repeat(line.depth));
+            markdown.append_synthetic_text(&" ".repeat(line.indentation));
             if line.is_code {
                 markdown.text.push_str(&line.text);
             } else {
@@ -226,9 +226,48 @@ pub(crate) fn br_tags_to_hard_breaks(text: &str) -> Cow<'_, str> {
     Cow::Owned(replace_br_tags(text, ["   \n", "    \n", "     \n"]))
 }
 
-/// Replaces each of [`BR_TAGS`] with its line end. In a diagram whose lines end with `<br>`, the
-/// other two stay, because they break a label.
+/// Replaces each of [`BR_TAGS`] with its line end, except within the cells of a table.
 fn replace_br_tags(text: &str, line_ends: [&str; 3]) -> String {
+    let mut output = String::with_capacity(text.len());
+    let mut done = 0;
+    for row in find_rows_with_br_tags(text) {
+        output += &replace_br_tags_outside_labels(&text[done..row.start], line_ends);
+        output += &text[row.clone()];
+        done = row.end;
+    }
+    output + &replace_br_tags_outside_labels(&text[done..], line_ends)
+}
+
+/// Returns the ranges of the table rows that have a `<br>` between their first and last `|`.
+fn find_rows_with_br_tags(text: &str) -> Vec<Range<usize>> {
+    let tags = text.match_indices("<br").filter_map(|(start, _)| {
+        let tag = BR_TAGS
+            .iter()
+            .find(|tag| text[start..].starts_with(**tag))?;
+        Some(start..start + tag.len())
+    });
+
+    let mut rows = Vec::new();
+    let mut fence = CodeFenceTracker::default();
+    let (mut start, mut open_row, mut has_rule) = (0, None, false);
+    for tag in tags.chain(std::iter::once(text.len()..text.len())) {
+        let line = text[start..tag.start].trim();
+        let is_closed = line.ends_with('|') && !line.ends_with("\\|");
+        if fence.scan_line_is_code(line) {
+            open_row = None;
+        } else if line.starts_with('|') && (line != "|" || open_row.is_none()) {
+            has_rule |= line.contains(['-', '–', '—']) && pasted::has_only_rule_signs(line);
+            open_row = (!is_closed).then_some(start);
+        } else if is_closed {
+            rows.extend(open_row.take().map(|row| row..tag.start));
+        }
+        start = tag.end;
+    }
+    if has_rule { rows } else { Vec::new() }
+}
+
+/// In a diagram whose lines end with `<br>`, the other two tags stay, because they break a label.
+fn replace_br_tags_outside_labels(text: &str, line_ends: [&str; 3]) -> String {
     let mut is_in_diagram = false;
     let mut lines = Vec::new();
     for line in text.split(BR_TAGS[0]) {

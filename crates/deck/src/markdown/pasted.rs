@@ -6,6 +6,7 @@
 use crate::markdown::code_blocks::{CodeFenceTracker, IndentedCodeTracker};
 use crate::markdown::filler::{Insertions, SPACE};
 use crate::markdown::latex::{FormulaTracker, find_words_after_environment};
+use crate::markdown::list_nesting::ListNesting;
 use crate::markdown::markers::{self, MarkerLines};
 use std::borrow::Cow;
 use table::cells::NO_BREAK_SPACE;
@@ -25,8 +26,8 @@ const CORRECTED_RULE_PARTS: [&str; 7] = ["–-", "-–", "—-", "-—", "|—|"
 
 /// A line that has been converted to Markdown.
 pub(crate) struct ConvertedLine<'a> {
-    /// Its nesting depth in a list.
-    pub depth: usize,
+    /// How many spaces have to be inserted before it, to nest it in a list.
+    pub indentation: usize,
     /// The text, with the same length in bytes as the original.
     pub text: Cow<'a, str>,
     /// What has to be inserted before and after it.
@@ -38,7 +39,7 @@ pub(crate) struct ConvertedLine<'a> {
 impl<'a> ConvertedLine<'a> {
     fn new(text: impl Into<Cow<'a, str>>) -> ConvertedLine<'a> {
         ConvertedLine {
-            depth: 0,
+            indentation: 0,
             text: text.into(),
             insertions: Insertions::default(),
             is_code: false,
@@ -92,34 +93,44 @@ struct PastedLineConverter {
     indented_code: IndentedCodeTracker,
     formulas: FormulaTracker,
     marker_lines: MarkerLines,
+    nesting: ListNesting,
 }
 
 impl PastedLineConverter {
     /// Converts the next line, given all the text above and below it.
     fn convert<'l>(&mut self, line: &'l str, above: &str, below: &str) -> ConvertedLine<'l> {
         if self.fenced_code.scan_line_is_code(line) {
-            return ConvertedLine::unchanged(line, true);
+            return self.indent(line, ConvertedLine::unchanged(line, true));
         }
 
         // Column markers and bullets count even if they are indented like code. The rest does not.
         let is_code = self.indented_code.scan_line_is_code(line);
         if !is_code && let Some((text, insertions)) = self.formulas.convert_line(line, below) {
-            return ConvertedLine {
+            let converted = ConvertedLine {
                 insertions,
                 ..ConvertedLine::new(text)
             };
+            return self.indent(line, converted);
         }
         if let Some(text) = self.marker_lines.convert_column_marker(line) {
+            self.nesting = ListNesting::default();
             return ConvertedLine::from_own_paragraph(text);
         }
 
         let is_verbatim = is_code || self.formulas.is_between_dollars(below);
         if !is_verbatim && let Some(converted) = convert_marker(line, above, below) {
-            return converted;
+            return self.indent(line, converted);
         }
 
         self.convert_list_item(line)
-            .unwrap_or_else(|| ConvertedLine::unchanged(line, is_code))
+            .unwrap_or_else(|| self.indent(line, ConvertedLine::unchanged(line, is_code)))
+    }
+
+    fn indent<'l>(&mut self, typed: &str, line: ConvertedLine<'l>) -> ConvertedLine<'l> {
+        ConvertedLine {
+            indentation: self.nesting.indent_line(typed, line.is_code),
+            ..line
+        }
     }
 
     fn convert_list_item<'l>(&mut self, line: &'l str) -> Option<ConvertedLine<'l>> {
@@ -129,8 +140,9 @@ impl PastedLineConverter {
         }
 
         let bullet = item.chars().next()?;
+        let depth = self.assign_depth(bullet);
         Some(ConvertedLine {
-            depth: self.assign_depth(bullet),
+            indentation: self.nesting.indent_pasted_bullet(line, depth),
             ..ConvertedLine::new(to_markdown_list_item(line, item, bullet))
         })
     }
@@ -198,12 +210,16 @@ fn to_markdown_list_item(line: &str, trimmed: &str, bullet: char) -> String {
     format!("- {}{text}", SPACE.to_string().repeat(padding))
 }
 
+/// Whether a line has only the signs of a table's second line.
+pub(super) fn has_only_rule_signs(line: &str) -> bool {
+    line.trim_end().chars().all(|sign| "|-–—: ".contains(sign))
+}
+
 /// Restores the second line of a table, in which autocorrection has turned `--` into a dash. A dash
 /// has as many bytes as three hyphens.
 fn repair_table_rule(line: &str, above: &str) -> Option<String> {
-    let is_rule = line.trim_end().chars().all(|sign| "|-–—: ".contains(sign));
     let is_corrected = CORRECTED_RULE_PARTS.iter().any(|part| line.contains(part));
-    if !is_rule || !is_corrected || !line.contains('|') {
+    if !has_only_rule_signs(line) || !is_corrected || !line.contains('|') {
         return None;
     }
 

@@ -52,6 +52,43 @@ impl PunctuationTracker {
     }
 }
 
+/// Corrects what the parser has made of `range` of `text`, if that is a mark for inches or feet.
+/// The parser takes every `"` outside a quotation for the start of one.
+pub(crate) fn keep_unit_mark<'w>(text: &str, range: Range<usize>, parsed: &'w str) -> &'w str {
+    let mark = &text[range.clone()];
+    if !matches!(mark, "\"" | "'") {
+        return parsed;
+    }
+    let before = text[..range.start].trim_end_matches([LETTER, SPACE, '*', '_', '$']);
+    let after = text[range.end..].trim_start_matches([LETTER, SPACE]);
+    let is_after_number = before.ends_with(char::is_numeric);
+
+    if mark == "'" {
+        let inches = after.strip_prefix(' ').unwrap_or(after);
+        let rest = inches.trim_start_matches(|sign: char| sign.is_numeric() || sign == '.');
+        let has_inches = inches.starts_with(char::is_numeric) && rest.starts_with('"');
+        return if is_after_number && has_inches {
+            "'"
+        } else {
+            parsed
+        };
+    }
+
+    // Within a quotation, the parser takes the inches for its end, and its end for another start.
+    let is_after_word = before.ends_with(|sign: char| {
+        (sign.is_alphabetic() && sign < EAST_ASIAN_START) || ".!?".contains(sign)
+    });
+    let is_before_gap = after
+        .chars()
+        .next()
+        .is_none_or(|sign| " \n.,;:!?)".contains(sign));
+    match parsed {
+        "“" if is_after_number => "\"",
+        "“" if is_after_word && is_before_gap => "”",
+        _ => parsed,
+    }
+}
+
 fn are_dashes_part_of_arrow(before: &str, after: &str) -> bool {
     before.ends_with('<') || after.starts_with('>')
 }

@@ -90,7 +90,14 @@ impl Converter<'_> {
 
 /// Collects the rows of a table, and whatever else is in it, such as its caption.
 fn collect_rows<'e>(parent: &'e Element, rows: &mut Vec<&'e Element>, others: &mut Vec<Node>) {
-    for node in &parent.children {
+    // Browsers draw the head first and the foot last, wherever they are in the source.
+    let mut parts: Vec<&Node> = parent.children.iter().collect();
+    parts.sort_by_key(|part| match part {
+        Node::Element(group) if group.name == "thead" => 0,
+        Node::Element(group) if group.name == "tfoot" => 2,
+        _ => 1,
+    });
+    for node in parts {
         match node {
             Node::Element(row) if row.name == "tr" => rows.push(row),
             Node::Element(group) if is_one_of(&group.name, "thead tbody tfoot v-clicks") => {
