@@ -19,6 +19,8 @@ use icu_decimal::DecimalFormatter;
 use icu_locale::Locale;
 use roxmltree::{Document, Node};
 use ssfmt::ast::{DatePart, FormatPart};
+use ssfmt::parser::lexer::Lexer;
+use ssfmt::parser::tokens::Token;
 use ssfmt::{DateSystem, FormatOptions, NumberFormat};
 use std::io::Cursor;
 
@@ -182,7 +184,7 @@ fn format_cell(value: &Data, style: Option<&Style>, locale: &NumberLocale) -> Di
         Some(format) => (format.format_code.as_str(), format.format_id),
         None => ("General", None),
     };
-    let format = NumberFormat::parse(code).ok();
+    let format = parse_format(code);
 
     let number = match value {
         Data::Int(number) => *number as f64,
@@ -232,6 +234,28 @@ fn format_cell(value: &Data, style: Option<&Style>, locale: &NumberLocale) -> Di
     }
 }
 
+/// Parses a format. An empty section hides its numbers, as in `0;-0;;@`, but the library would take
+/// it for `General`.
+fn parse_format(code: &str) -> Option<NumberFormat> {
+    let mut sections = NumberFormat::parse(code).ok()?.sections().to_vec();
+    let mut lexer = Lexer::new(code);
+    let has_several = sections.len() > 1;
+    for section in sections.iter_mut().filter(|_| has_several) {
+        let mut is_general = false;
+        loop {
+            match lexer.next_token().ok()?.token {
+                Token::SectionSep | Token::Eof => break,
+                Token::General => is_general = true,
+                _ => {}
+            }
+        }
+        if section.parts.is_empty() && !is_general {
+            section.parts.push(FormatPart::Literal(String::new()));
+        }
+    }
+    Some(NumberFormat::from_sections(sections))
+}
+
 /// Returns a fixed ISO format to use instead of a built-in format that depends on the locale. The
 /// IDs are those of ECMA-376, part 1, `numFmt`.
 fn locale_independent_format(
@@ -273,7 +297,7 @@ fn nudge_past_rounding_tie(number: f64) -> f64 {
 /// `;;;` hides it.
 fn format_text_value(format: Option<&NumberFormat>, value: &Data) -> String {
     let text = match value {
-        Data::Bool(is_true) => return is_true.to_string().to_uppercase(),
+        Data::Bool(is_true) => is_true.to_string().to_uppercase(),
         value => value.to_string(),
     };
     // Excel may store Windows line endings.
@@ -442,4 +466,27 @@ pub fn row_elements<'a, 'i>(document: &'a Document<'i>) -> Vec<(u32, Node<'a, 'i
         }
     }
     rows
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{FormatOptions, parse_format};
+
+    #[test]
+    fn an_empty_section_hides_its_numbers() {
+        for (code, expected) in [
+            (";;;", ["", "", ""]),
+            (";", ["", "", ""]),
+            ("0;-0;;@", ["42", "-7", ""]),
+            ("0;", ["42", "", "0"]),
+            ("General;;", ["42", "", ""]),
+            ("0\";\";;General", ["42;", "", "0"]),
+            ("[>9]0;", ["42", "", ""]),
+            ("[Red]General", ["42", "-7", "0"]),
+        ] {
+            let format = parse_format(code).expect("it is a format");
+            let shown = [42.0, -7.0, 0.0].map(|it| format.format(it, &FormatOptions::default()));
+            assert_eq!(shown, expected, "{code}");
+        }
+    }
 }
