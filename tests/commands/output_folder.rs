@@ -447,6 +447,13 @@ fn an_archive_has_the_date_that_is_asked_for() {
         let mut archive = zip::ZipArchive::new(file).expect("it is an archive");
         let date = archive.by_index(1).expect("it has pages").last_modified();
         assert_eq!(date.expect("it has a date").to_string(), expected);
+
+        // That date has no zone, so the field 0x5455 has the moment in UTC.
+        let moment = seconds.parse::<u32>().expect("a number").max(315_532_800);
+        let field = [&b"UT\x05\0\x01"[..], &moment.to_le_bytes()[..]].concat();
+        let bytes = fs::read(folder.path().join("a.zip")).expect("it is there");
+        let n_fields = bytes.windows(field.len()).filter(|it| *it == field).count();
+        assert_eq!(n_fields, 2 * archive.len());
     }
 
     let mut command = synod_command(folder.path(), &["zip", "a.zip"]);

@@ -13,6 +13,9 @@ pub use zip::DateTime;
 /// The name of the guide that explains how to open the deck.
 pub(crate) const GUIDE_FILE: &str = "HOW-TO-OPEN.txt";
 
+/// The ID of the extra field that has the time of a file in UTC.
+const EXTENDED_TIMESTAMP: u16 = 0x5455;
+
 /// Files by their path.
 pub type Files = BTreeMap<String, Vec<u8>>;
 
@@ -85,17 +88,23 @@ fn file_options() -> SimpleFileOptions {
         .unix_permissions(0o644)
 }
 
-/// Returns an archive in which all files have another date.
+/// Returns an archive in which all files have another date. Programs read `date` as local time, so
+/// `unix_seconds` gives the same moment for all zones.
 ///
 /// # Errors
 ///
 /// If these bytes are no archive.
-pub fn set_date(archive: &[u8], date: DateTime) -> ZipResult<Vec<u8>> {
+pub fn set_date(archive: &[u8], date: DateTime, unix_seconds: u32) -> ZipResult<Vec<u8>> {
+    let mut options = file_options().last_modified_time(date).into_full_options();
+    // The first byte says that only the time of the last change follows.
+    let timestamp = [&[1_u8][..], &unix_seconds.to_le_bytes()[..]].concat();
+    options.add_extra_field(EXTENDED_TIMESTAMP, timestamp, false)?;
+
     let mut archive = ZipArchive::new(Cursor::new(archive))?;
     let mut dated = ZipWriter::new(Cursor::new(Vec::new()));
     for index in 0..archive.len() {
         let mut file = archive.by_index(index)?;
-        dated.start_file(file.name()?, file_options().last_modified_time(date))?;
+        dated.start_file(file.name()?, options.clone())?;
         std::io::copy(&mut file, &mut dated)?;
     }
     Ok(dated.finish()?.into_inner())

@@ -16,7 +16,7 @@ use std::path::PathBuf;
 use time::UtcDateTime;
 
 /// The first and the last date that an archive can hold, in seconds since 1970.
-const DATE_RANGE: [i64; 2] = [315_532_800, 4_354_819_198];
+const DATE_RANGE: [u32; 2] = [315_532_800, u32::MAX];
 
 pub fn zip_deck_or_course(
     options: &Options,
@@ -34,7 +34,7 @@ pub fn zip_deck_or_course(
     let file = file.unwrap_or_else(|| default_file(options, &folder, "zip"));
     let bytes = archive::pack_with_guide(&folder, &site.title, site.all_bytes())
         .and_then(|bytes| match date {
-            Some(seconds) => archive::set_date(&bytes, to_zip_date(seconds)),
+            Some(seconds) => archive::set_date(&bytes, to_zip_date(seconds), seconds),
             None => Ok(bytes),
         })
         .map_err(|error| Failure::System(format!("cannot create the archive: {error}")))?;
@@ -48,28 +48,26 @@ pub fn zip_deck_or_course(
     print_unless_quiet(options, &format!("{n_files} in {file}, {kilobytes} kB\n"))
 }
 
-/// Reads the date for the files of an archive, in the variable that reproducible builds use.
-fn read_source_date() -> Result<Option<u64>, Failure> {
+/// Reads the date for the files of an archive, in the variable that reproducible builds use. Takes
+/// the nearest one that an archive can hold.
+fn read_source_date() -> Result<Option<u32>, Failure> {
     let Some(value) = std::env::var_os("SOURCE_DATE_EPOCH").filter(|value| !value.is_empty())
     else {
         return Ok(None);
     };
     let value = value.to_string_lossy();
-    value.trim().parse().map(Some).map_err(|_| {
+    let seconds: u64 = value.trim().parse().map_err(|_| {
         Failure::Usage(format!(
             "`SOURCE_DATE_EPOCH` is `{value}`; set it to the seconds since 1970, or unset it"
         ))
-    })
+    })?;
+    let [first, last] = DATE_RANGE;
+    Ok(Some(u32::try_from(seconds).unwrap_or(last).max(first)))
 }
 
-/// Converts seconds since 1970 in UTC. Archives know only even seconds from 1980 to 2107, so the
-/// nearest of those is taken.
-fn to_zip_date(unix_seconds: u64) -> DateTime {
-    let [first, last] = DATE_RANGE;
-    let seconds = i64::try_from(unix_seconds)
-        .unwrap_or(last)
-        .clamp(first, last);
-    let time = UtcDateTime::from_unix_timestamp(seconds).expect("it is in the range");
+/// Converts seconds since 1970 in UTC.
+fn to_zip_date(seconds: u32) -> DateTime {
+    let time = UtcDateTime::from_unix_timestamp(seconds.into()).expect("it is in the range");
     let (year, month, day) = time.to_calendar_date();
     let (hour, minute, second) = time.as_hms();
     let year = u16::try_from(year).expect("it is in the range");
