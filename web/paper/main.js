@@ -7,6 +7,7 @@ import { find, findAll, make } from "../make.js";
 import { arrange } from "../reader/arrange.js";
 import { hangLines } from "../reader/code_lines.js";
 import { continueDiagrams, flowDiagrams, narrowDiagrams } from "./diagrams.js";
+import { keepPhotosSmall } from "./photos.js";
 import { takeAnswer } from "./sheets.js";
 
 /** The rest of a wrapped line of code is indented by at most this many characters. */
@@ -16,6 +17,8 @@ const choices = findAll("[name=print]");
 const style = /** @type {CSSStyleSheet} */ (document.styleSheets[0]);
 /** The position of the rules for the paper. */
 const last = style.cssRules.length;
+
+keepPhotosSmall();
 
 // Paper has no steps, so it marks the lines of all of them.
 for (const line of findAll("[data-marked]")) line.classList.add("marked");

@@ -4,11 +4,10 @@
  * @import { Shape } from "./types.js"
  */
 import { find, findAll, make } from "../make.js";
+import { rasterize } from "../paper/photos.js";
 import { toLine } from "./formulas.js";
 import { contentFrameOf, frameOf, linkOf } from "./measure.js";
 
-/** The longer side of an image that is drawn anew has at most this many pixels. */
-const PIXELS_MOST = 2560;
 /** How many pixels a drawing and a formula get for each one on the sheet. */
 const [DRAWING_SCALE, FORMULA_SCALE] = [1.5, 4];
 /** The room around a formula for strokes that stick out of it. */
@@ -30,18 +29,6 @@ function addImage(url) {
   const data = head.endsWith(";base64") ? body : btoa(bytes());
   indices.set(url, images.length);
   return images.push({ format: head.split(/[/+;]/)[1], data }) - 1;
-}
-
-/**
- * Draws an image as a file.
- * @type {(image: HTMLImageElement, size: number[], type?: string) => string}
- */
-function rasterize(image, size, type = "image/png") {
-  const scale = Math.min(1, PIXELS_MOST / Math.max(...size));
-  const [width, height] = size.map((length) => Math.max(1, Math.round(length * scale)));
-  const canvas = make("canvas", { width: `${width}`, height: `${height}` });
-  canvas.getContext("2d")?.drawImage(image, 0, 0, width, height);
-  return canvas.toDataURL(type, 0.92);
 }
 
 /**

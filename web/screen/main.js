@@ -4,6 +4,7 @@
  */
 import { find, findAll, make } from "../make.js";
 import { continueDiagrams } from "../paper/diagrams.js";
+import { keepPhotosSmall } from "../paper/photos.js";
 import { addStagesOfCode, copySheet, takeAnswer } from "../paper/sheets.js";
 import { measureAccent, measureBlock } from "./blocks.js";
 import { fitSlide } from "./fit.js";
@@ -80,4 +81,7 @@ if (location.hash === "#pptx") {
   // The browser writes out the page once it has loaded, and that waits for these images, too.
   replaceWithImages();
   addEventListener("load", () => report({ Ok: measureDeck() }));
-} else fitSlides();
+} else {
+  fitSlides();
+  keepPhotosSmall();
+}
