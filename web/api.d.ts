@@ -372,6 +372,10 @@ export type ExportFormat = "zip" | "single";
  */
 export type Film = {
 /**
+ * The seeds of the messages' delays. A link begins with an index into these.
+ */
+seeds: Array<number>,
+/**
  * The opening of each seed, then the story if there is one, and then the reader's runs.
  */
 runs: Array<FilmRun>,

@@ -145,14 +145,21 @@ fn print_build_summary(
 ) -> Result<(), Failure> {
     let mut text = format_changed_files(options, changes);
     text.push_str(&format!(
-        "{} in {}: {} written, {} removed, {:.1} ms\n",
+        "{} in {}: {} written, {} removed, {}{:.1} ms\n",
         format_count_with_noun(site.card.n_slides, "slide"),
         options.out.shown(),
         format_count_with_noun(changes.written.len(), "file"),
         changes.removed.len(),
+        describe_baking(site).map_or(String::new(), |text| text + ", "),
         elapsed.as_secs_f64() * 1000.0
     ));
     print_unless_quiet(options, &text)
+}
+
+/// Says how many of the slides that play are baked, if the deck asks for baking.
+pub fn describe_baking(site: &Site) -> Option<String> {
+    let playing = format_count_with_noun(site.n_slides_to_bake?, "playing slide");
+    Some(format!("{} of {playing} baked", site.simulated_pages.len()))
 }
 
 /// Lists the files that a build wrote and removed, if `--verbose` is set.

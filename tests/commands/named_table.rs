@@ -199,11 +199,9 @@ fn a_table_about_paxos_is_led_to_the_built_in_lesson() {
         hint.contains("run `synod check mine.csv --content paxos-plain-2`"),
         "{hint}"
     );
-    run(
-        folder,
-        &["build", "mine.csv", "--content", "paxos-plain-2"],
-        0,
-    );
+    let arguments = ["build", "mine.csv", "--content", "paxos-plain-2"];
+    let (summary, _) = stdout_and_stderr(&run_synod(folder, &arguments));
+    assert!(summary.contains(" 1 of 1 playing slide baked"), "{summary}");
     assert!(read(folder, "dist/index.html").contains("id=\"film\""));
 
     // A clone of the repository has both sets of pictures.

@@ -18,7 +18,7 @@ fn whole_pages_stay_small() {
     for (name, html, bytes_max) in [
         ("a text slide", text_slide, 55_000),
         ("Paxos 14", read("14.html"), 95_000),
-        ("Paxos 5", read("5.html"), 118_000),
+        ("Paxos 5", read("5.html"), 121_000),
         ("Paxos 14 without baking", simulated, 149_000),
         ("Paxos 23", read("23.html"), 175_000),
     ] {

@@ -88,6 +88,15 @@ fn only_a_deck_with_the_key_is_baked_and_gets_a_single_file() {
     let simulated = build_or_panic(&inputs);
     assert!(read_film(&simulated).is_none() && !simulated.files.contains_key("deck.html"));
     assert_eq!(simulated.simulated_scenes, []);
+    assert_eq!(simulated.n_slides_to_bake, None);
+}
+
+#[test]
+fn a_baked_page_names_its_seeds_and_explains_its_data() {
+    let site = build_or_panic(&make_deck(&format!("{SCENE}seeds = [7, 42]"), PROTOCOL));
+    let film = read_film(&site).expect("it is baked");
+    assert_eq!(film["seeds"], serde_json::json!([7, 42]));
+    assert!(page_html(&site, PAGE).contains("<!-- The JSON below has the baked runs"));
 }
 
 #[test]
@@ -134,6 +143,24 @@ fn a_second_click_can_come_while_messages_fly_or_at_rest() {
 }
 
 #[test]
+fn a_second_click_has_a_moment_shortly_before_each_event() {
+    let scene = SCENE.replace("client = 1", "client = 2") + "delays = [600, 3000]\nseeds = [24]";
+    let film = read_film(&build_or_panic(&make_deck(&scene, PROTOCOL))).expect("it is baked");
+    let mut runs = film["runs"].as_array().expect("it has runs").iter();
+    let first = runs
+        .find(|run| run["link"] == "0/1a0")
+        .expect("it is there");
+    let exits = first["exits"].as_array().expect("it has exits").iter();
+    let moments = Vec::from_iter(exits.filter_map(|exit| exit["at"].as_u64()));
+
+    for shot in &first["shots"].as_array().expect("it has shots")[1..] {
+        let event_ms = shot[0].as_u64().expect("it is a time");
+        let is_near = |moment: &u64| (event_ms.saturating_sub(500)..event_ms).contains(moment);
+        assert!(moments.iter().any(is_near), "{event_ms}: {moments:?}");
+    }
+}
+
+#[test]
 fn a_scene_that_keeps_the_simulator_is_listed_with_its_reason() {
     let endless = PROTOCOL
         .replace(
@@ -141,7 +168,17 @@ fn a_scene_that_keeps_the_simulator_is_listed_with_its_reason() {
             "served = yes\n        send request() to servers\n",
         )
         .replace("heard = heard + 1", "heard = 1");
+    let many_rounds = PROTOCOL.replace(
+        "    on reply()\n        served = yes\n",
+        "    rounds = 0\n    on reply()\n        rounds = rounds + 1\n        \
+         if rounds < 40\n            send request() to servers\n",
+    );
     for (scene, protocol, reason) in [
+        (
+            SCENE.replace("client = 1, server = 3", "client = 2, server = 1"),
+            many_rounds.as_str(),
+            "its runs have over 2500 events together",
+        ),
         (
             format!("{SCENE}faults = [\"kill\"]"),
             PROTOCOL,
@@ -211,4 +248,16 @@ fn the_play_sign_starts_nothing_new_once_the_client_is_served() {
     let mut signs = views.map(|view| &view["signs"]);
     assert!(signs.clone().any(|it| it["ready"] == only_rival));
     assert!(signs.all(|it| it["ready"] != only_rival || it["optional"] == only_rival));
+}
+
+/// A phone's smaller shapes have the same text, because the figures are drawn only once.
+#[test]
+fn spoken_names_are_those_in_the_picture_in_every_layout() {
+    let mut inputs = make_deck(&SCENE.replace("server = 3", "server = 5"), PROTOCOL);
+    let settings = "bake = true\n[role.server]\nnames = ['Ada', 'Ben', 'Cem', 'Dov', 'Eva']\n";
+    let files = &mut inputs.content.files;
+    files.insert("deck.toml".into(), settings.into());
+    let film = read_film(&build_or_panic(&inputs)).expect("it is baked");
+    let film = film.to_string();
+    assert!(film.contains("\"Ada (server)") && !film.contains("\"A (server)"));
 }

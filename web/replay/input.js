@@ -20,7 +20,10 @@ export function listenToPicture(film, run, figures) {
     if (ready.includes(id)) run.click(id);
   });
 
-  // Whatever the reader does next comes after their click, even if that is still pending.
-  const settle = () => run.settle();
+  // Whatever the reader does next comes after their click, even if that is still pending. The
+  // second half of a double click is nothing new.
+  const settle = (/** @type {Event} */ event) => {
+    if (!(event instanceof MouseEvent && event.detail > 1)) run.settle();
+  };
   for (const type of ["click", "keydown", "input"]) addEventListener(type, settle, true);
 }

@@ -8,7 +8,7 @@
  *     new Run(…)        0/          0      the opening of the first seed
  *     click(0)          0/1a0       1      nothing moves, so the click takes effect at once
  *     tick(…)           0/1a0       380
- *     click(1)          0/1a0       380    the click is *pending*, and the run hurries
+ *     click(1)          0/1a0       380    the click is *pending*, and the run goes on
  *     tick(…)           0/1a0.502a1 502    it has reached the next baked moment
  *
  * Nothing here touches the page or reads a clock. ../player/page_run.js lists what the controls
@@ -16,20 +16,27 @@
  *
  * @import { FilmExit, FilmStep } from "../api.js"
  * @import { EarlierRun } from "../player/page_run.js"
- * @import { BakedRun, DecodedFilm } from "./film.js"
+ * @import { BakedRun, DecodedFilm, Shot } from "./film.js"
  *
  * @typedef {object} Motion how time passes
  * @property {number} until the time at which it stops
  * @property {FilmStep} [step] the step, if only one is played
  * @property {FilmExit} [exit] the click that takes effect at its end
- * @property {number} [hurry] how many milliseconds of the run pass in a real one, at least
+ * @property {Hurry} [hurry] how the run gets to that click, once nothing else happens before it
+ *
+ * @typedef {object} Hurry
+ * @property {Shot} clicked the shot during which the reader has clicked
+ * @property {number} from the time at which it begins
+ * @property {number} leftMs the real time that it still takes
  */
 import { BRANCHES_MAX, nextSpeed } from "../player/page_run.js";
 import { exitAt, seedOf, shotAt } from "./film.js";
 import { Navigation } from "./navigation.js";
 
-/** The longest time for which a click is pending, in real milliseconds. */
-const PENDING_MS = 250;
+/** How long the run takes from the last event to a pending click, in real milliseconds. */
+const HURRY_MS = 250;
+/** The same if that event has brought a new sentence, which the click's own will replace. */
+const HURRY_AFTER_NEWS_MS = 600;
 
 export class Run {
   now = 0;
@@ -206,24 +213,27 @@ export class Run {
   }
 
   /**
-   * Lets some real time pass. With reduced motion, a single step or a click `leaps` to its end.
+   * Lets some real time pass. With reduced motion, a single step or a hurry `leaps` to its end.
    * @type {(realMs: number, options?: { leaps?: boolean }) => void}
    */
   tick(realMs, { leaps } = {}) {
     if (!this.motion) return;
-    const { until, step, exit, hurry = 0 } = this.motion;
+    const { until, step, hurry } = this.motion;
     const [shot, position] = [this.shot(), this.position()];
 
-    // The way to a single step has no sentence to wait for.
-    const pace = this.now < (step?.start ?? 0) ? 100 : shot.pace;
-    const passed = realMs * Math.max(hurry, (100 * this.speed) / pace);
-    // However long a frame takes, it skips no shot.
-    const next = (!exit && this.baked.shots.find(({ at }) => at > this.now)?.at) || until;
-    this.now = leaps && (step || exit) ? until : Math.min(this.now + passed, next, until);
-
-    if (this.now >= until) {
-      if (exit) return this.settle();
-      this.motion = undefined;
+    if (hurry && this.now >= hurry.from) {
+      if (realMs >= hurry.leftMs) return this.settle();
+      this.now += (until - this.now) * (leaps ? 1 : realMs / hurry.leftMs);
+      hurry.leftMs -= realMs;
+    } else {
+      // The way to a single step has no sentence to wait for. Whoever clicks has done reading.
+      const usual = shot === hurry?.clicked ? Math.min(shot.pace, 100) : shot.pace;
+      const pace = this.now < (step?.start ?? 0) ? 100 : usual;
+      const passed = (realMs * 100 * this.speed) / pace;
+      // However long a frame takes, it skips no shot.
+      const next = this.baked.shots.find(({ at }) => at > this.now)?.at ?? until;
+      this.now = leaps && step ? until : Math.min(this.now + passed, next, until);
+      if (this.now >= until && !hurry) this.motion = undefined;
     }
     // The other window of a talk plays a story one beat at a time, so it must hear about each.
     const isNewBeat = this.beat() > position;
@@ -234,6 +244,7 @@ export class Run {
 
   /** Lets an actor act, at the next moment at which that is baked. @param {number} actor */
   click(actor) {
+    if (this.motion?.exit?.actor === actor) return;
     this.settle();
     const { run } = this.shot();
     const exit = exitAt(run, actor, this.now);
@@ -245,9 +256,24 @@ export class Run {
 
     this.load(run, this.now);
     const until = Math.min(exit.at - 1, run.end);
-    this.motion = { until, exit, hurry: (until - this.now) / PENDING_MS };
+    this.motion = { until, exit, hurry: this.#planHurry(until) };
     if (this.now < until) this.notify(false);
     else this.settle();
+  }
+
+  /**
+   * Events before a click play at the usual pace, so only the rest of the way is hurried. In a
+   * story that is the whole way, because the beat's sentence has already told its events.
+   * @type {(until: number) => Hurry}
+   */
+  #planHurry(until) {
+    const clicked = this.shot();
+    const last = this.baked.kind === "story" ? clicked : shotAt(this.baked, until);
+    const isNews = last.line.sentence !== clicked.line.sentence;
+    const realMs = isNews ? HURRY_AFTER_NEWS_MS : HURRY_MS;
+    // A way that takes less time at the usual pace is only drawn out for a new sentence.
+    const usualMs = isNews ? realMs : ((until - Math.max(last.at, this.now)) * last.pace) / 100;
+    return { clicked, from: last.at, leftMs: Math.min(realMs, usualMs) / this.speed };
   }
 
   /** Goes to the end of the run, and lets an actor act there. @param {number} actor */

@@ -21,6 +21,8 @@ use ts_rs::TS;
 #[derive(Debug, Serialize, TS)]
 #[serde(rename_all = "camelCase")]
 pub struct Film {
+    /// The seeds of the messages' delays. A link begins with an index into these.
+    pub seeds: Vec<u32>,
     /// The opening of each seed, then the story if there is one, and then the reader's runs.
     pub runs: Vec<FilmRun>,
     /// The actors.

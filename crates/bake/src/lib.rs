@@ -13,6 +13,7 @@
 //! opening ─┬─ the story                  played by the forward button
 //!          ├─ 1a0 ─┬─ 1a0.502a1          client 1, and then client 2 after half a second
 //!          │       ├─ 1a0.1002a1         or after a second
+//!          │       ├─ …                  or shortly before an event
 //!          │       └─ 1a0.5233a1         or once everything has arrived
 //!          └─ 1a1 ─┬─ …
 //! ```

@@ -3,12 +3,16 @@
 //! Readers can click at any millisecond, but most of those clicks end alike. A click takes effect
 //! at the next moment that we have kept, so we keep the last moment before each change of the
 //! outcome. The click then ends as it would have in the simulator, unless it falls within
-//! [`GRID_MS`] of such a change. In between, we keep a few more, so that no click waits long:
+//! [`GRID_MS`] of such a change. In between, we keep a few more, so that messages never jump far.
+//!
+//! The replayer hurries only while nothing happens, and plays any event at the usual pace. So we
+//! also keep a moment shortly before each event for which a click would otherwise wait long:
 //!
 //! ```text
-//! tried      0  100  200  300  400  500  600  700  800  …  2600  rest
-//! outcome    a   a    a    a    a    a    a    a    b   …   b     b
-//! kept                               ↑         ↑        ↑         ↑
+//! tried      0  100  200  300  400  500  600  700  800  …  2400  2500  2600  rest
+//! outcome    a   a    a    a    a    a    a    a    b   …   b     b     b     b
+//! event                                                              •
+//! kept                               ↑         ↑        ↑   ↑                 ↑
 //! ```
 
 use crate::clicks::{click_for, has_same_values, list_choices};
@@ -21,9 +25,14 @@ use simulation::world::World;
 
 /// The distance between the moments that are tried, in milliseconds.
 const GRID_MS: u32 = 100;
-/// The longest wait for the next moment, right after an actor has become ready. Later clicks may
-/// wait as long as the actor has been ready, because their exact time matters less.
-const WAIT_MS: u32 = 500;
+/// The longest gap between moments, right after an actor has become ready. Later gaps may be as
+/// long as the actor has been ready, because the exact time of a click matters less.
+const GAP_MS: u32 = 500;
+/// How long before an event its moment comes, at least. Closer to it, the picture would stand still
+/// while the sentence about the click is read.
+const LEAD_MS: u32 = 100;
+/// An event gets no moment of its own if that would come sooner than this after the one before.
+const WAIT_MS: u32 = 400;
 /// The most moments that are tried while an actor stays ready. Longer times get a wider grid.
 const TRIES_MAX: u32 = 100;
 
@@ -49,14 +58,24 @@ pub(crate) fn choose_clicks(
 
         // A reader who has clicked while the message was on its way should not wait any longer.
         let follows_arrival = from_ms > start_ms;
-        let mut kept_ms = from_ms;
+        let (mut needed_ms, mut kept_ms) = (from_ms, from_ms);
         for (index, attempt) in attempts.iter().enumerate() {
-            let wait_ms_max = WAIT_MS.max(kept_ms - from_ms);
-            let is_needed = attempts.get(index + 1).is_none_or(|next| {
-                next.time_ms - kept_ms > wait_ms_max
-                    || !has_same_values(&attempt.outcome, &next.outcome)
-            });
-            if is_needed || (index == 0 && follows_arrival) {
+            let next = attempts.get(index + 1);
+            let gap_ms_max = GAP_MS.max(needed_ms - from_ms);
+            let is_needed = (index == 0 && follows_arrival)
+                || next.is_none_or(|next| {
+                    next.time_ms - needed_ms > gap_ms_max
+                        || !has_same_values(&attempt.outcome, &next.outcome)
+                });
+            // Saved links name the needed moments, so those before events must not shift them.
+            if is_needed {
+                needed_ms = attempt.time_ms;
+            }
+
+            let count_events = |it: &Attempt| recording.n_events_at(it.time_ms + LEAD_MS - 1);
+            let precedes_event =
+                next.is_some_and(|next| count_events(next) > count_events(attempt));
+            if is_needed || (precedes_event && attempt.time_ms >= kept_ms + WAIT_MS) {
                 clicks.push((attempt.time_ms + 1, attempt.action));
                 kept_ms = attempt.time_ms;
             }

@@ -6,9 +6,11 @@ use simulation::fault::FaultSet;
 use simulation::timeline::LONG_RUN_MESSAGE;
 use std::fmt;
 
-/// The most runs of a baked scene, over all its seeds. That many add about 40 kB to a compressed
-/// page, which is what the simulator would.
+/// The most runs of a baked scene, over all its seeds.
 pub const RUNS_MAX: usize = 200;
+/// The most events in all of the reader's runs together. What runs share counts once. Each adds
+/// about 25 bytes to a compressed page, so that many weigh about as much as the simulator.
+pub const TOTAL_EVENTS_MAX: usize = 2500;
 /// The most events in one of the reader's runs.
 pub const EVENTS_MAX: usize = 300;
 
@@ -28,6 +30,7 @@ pub enum Obstacle {
     Verdict,
     Menu,
     TooManyRuns,
+    TooManyEvents,
     LongRun,
     FailingRule,
 }
@@ -86,6 +89,9 @@ impl fmt::Display for Obstacle {
             Obstacle::Verdict => write!(f, "a run breaks a claim, or reaches the goal in `find`"),
             Obstacle::Menu => write!(f, "a click opens a menu of several actions"),
             Obstacle::TooManyRuns => write!(f, "readers can cause more than {RUNS_MAX} runs"),
+            Obstacle::TooManyEvents => {
+                write!(f, "its runs have over {TOTAL_EVENTS_MAX} events together")
+            }
             Obstacle::LongRun => write!(f, "a run never ends, or has over {EVENTS_MAX} events"),
             Obstacle::FailingRule => write!(f, "a rule fails in one of its runs"),
         }

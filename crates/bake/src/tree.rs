@@ -1,12 +1,12 @@
 //! Turns a scene into the tree of all runs that readers can cause.
 //!
 //! Each seed has an opening. The story continues the first one, and every other run continues its
-//! parent with one more click. The search is breadth first, and gives up at [`RUNS_MAX`] runs, so
-//! a scene with very many costs no more than one that just fits.
+//! parent with one more click. The search is breadth first, and gives up at [`RUNS_MAX`] runs or
+//! [`TOTAL_EVENTS_MAX`] events, so a scene with very many costs no more than one that just fits.
 
 use crate::clicks::{click_for, count_matching_beats};
 use crate::moments::choose_clicks;
-use crate::obstacle::{EVENTS_MAX, Obstacle, RUNS_MAX};
+use crate::obstacle::{EVENTS_MAX, Obstacle, RUNS_MAX, TOTAL_EVENTS_MAX};
 use crate::recording::{Recording, leave_story_at};
 use crate::signs::{Signs, end_of_beats, is_barred};
 use protocol::value::ActorId;
@@ -73,6 +73,7 @@ impl RunTree {
         let mut explorer = Explorer {
             play,
             is_cover,
+            n_events: 0,
             story: Recording::of_story(play)?,
             tree: RunTree {
                 nodes: Vec::new(),
@@ -107,6 +108,8 @@ impl Node {
 struct Explorer<'p> {
     play: &'p Play,
     is_cover: bool,
+    /// The events in the reader's runs so far, without those that a run shares with its parent.
+    n_events: usize,
     story: Recording,
     tree: RunTree,
 }
@@ -121,7 +124,7 @@ impl Explorer<'_> {
         for seed in 0..self.play.timings().len() {
             let recording = Recording::play(self.play, seed, Vec::new())?;
             if !self.has_story() {
-                self.check(&recording)?;
+                self.admit(&recording, 0)?;
             }
             let opening = Node::new(Kind::Opening, None, 0, recording);
             self.tree.nodes.push(opening);
@@ -248,20 +251,27 @@ impl Explorer<'_> {
 
         let seed = self.tree.nodes[parent].recording.seed;
         let recording = Recording::play(self.play, seed, clicks)?;
-        self.check(&recording)?;
+        self.admit(&recording, start_ms)?;
         let child = Node::new(Kind::Own, Some(parent), start_ms, recording);
         self.tree.nodes.push(child);
         Ok(self.tree.nodes.len() - 1)
     }
 
-    /// Fails unless a run comes to rest, and keeps the claims.
-    fn check(&self, recording: &Recording) -> Result<(), Obstacle> {
+    /// Counts the events of a run from `start_ms` on. Fails unless it comes to rest, keeps the
+    /// claims, and still fits into the page.
+    fn admit(&mut self, recording: &Recording, start_ms: u32) -> Result<(), Obstacle> {
         if recording.timeline.cycle_start_ms.is_some() || recording.events().len() > EVENTS_MAX {
             return Err(Obstacle::LongRun);
         }
-        match find_first_violation_or_goal(self.play, recording.events()) {
-            Some(_) => Err(Obstacle::Verdict),
-            None => Ok(()),
+        if find_first_violation_or_goal(self.play, recording.events()).is_some() {
+            return Err(Obstacle::Verdict);
         }
+
+        let events = recording.events().iter();
+        self.n_events += events.filter(|event| event.time_ms >= start_ms).count();
+        if self.n_events > TOTAL_EVENTS_MAX {
+            return Err(Obstacle::TooManyEvents);
+        }
+        Ok(())
     }
 }

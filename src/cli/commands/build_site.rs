@@ -3,8 +3,8 @@
 
 use crate::cli::arguments::{DeckFolder, Options, SiteOptions};
 use crate::cli::build::{
-    build_and_report, commit_staged_output, format_changed_files, print_if_build_failed,
-    read_build_inputs, stage_site_files,
+    build_and_report, commit_staged_output, describe_baking, format_changed_files,
+    print_if_build_failed, read_build_inputs, stage_site_files,
 };
 use crate::cli::failure::Failure;
 use crate::cli::fs::course::read_course;
@@ -255,12 +255,13 @@ fn write_studio(options: &Options, files: &Files) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Returns how many slides a deck has, and how many files were written and removed.
+/// Returns how many slides a deck has and bakes, and how many files were written and removed.
 fn format_build_summary(site: &Site, changes: &OutputChanges) -> String {
     let slides = format_count_with_noun(site.card.n_slides, "slide");
     let written = format_count_with_noun(changes.written.len(), "file");
     let removed = changes.removed.len();
-    format!("{slides}, {written} written, {removed} removed")
+    let baked = describe_baking(site).map_or(String::new(), |text| format!(", {text}"));
+    format!("{slides}, {written} written, {removed} removed{baked}")
 }
 
 /// Reads the inputs of all decks, and gives each the title and folder of the next one.

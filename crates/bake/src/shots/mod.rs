@@ -167,6 +167,7 @@ impl Camera<'_> {
         let rows = locate_moments(play, storyboard.looks(), &describe_story_events(play));
 
         let film = Film {
+            seeds: play.timings().iter().map(|timing| timing.seed).collect(),
             runs,
             actors: actors.collect(),
             layouts: layouts.collect(),

@@ -39,6 +39,9 @@ pub struct Site {
     /// The scenes that keep the simulator, although the deck asks for baking.
     #[doc(hidden)]
     pub simulated_scenes: Vec<SimulatedScene>,
+    /// The number of slides that play, if the deck asks for baking.
+    #[doc(hidden)]
+    pub n_slides_to_bake: Option<usize>,
     /// The same deck in other languages, by language tag. The tag is also the name of its folder.
     pub translations: BTreeMap<String, Site>,
 }

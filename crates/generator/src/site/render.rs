@@ -71,6 +71,7 @@ pub(super) fn render_site(
         files: rendered.files,
         simulated_pages: rendered.simulated_pages,
         simulated_scenes: pages.list_simulated_scenes(),
+        n_slides_to_bake: pages.count_slides_to_bake(),
         card: pages.build_front_page_card(front_page_scene),
         checks: content.search_cache.write(),
         unsearched: content.n_postponed,

@@ -105,6 +105,12 @@ impl PageRenderer<'_> {
         self.try_baking(index)?.as_ref().ok()
     }
 
+    /// Counts the slides that play. Returns `None` if the deck does not ask for baking.
+    pub(crate) fn count_slides_to_bake(&self) -> Option<usize> {
+        let tried = (0..self.scenes.len()).filter_map(|index| self.try_baking(index));
+        self.deck.settings.bakes_runs.then(|| tried.count())
+    }
+
     /// Lists the scenes that the key `bake` does not apply to, in the order of their first slides.
     pub(crate) fn list_simulated_scenes(&self) -> Vec<SimulatedScene> {
         let mut scenes = Vec::new();
