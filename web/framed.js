@@ -16,6 +16,8 @@
  *   whose view it is
  * @property {number} guess the answer that is chosen, from 1; 0 for none; -1 for the one that
  *   the slide remembers
+ * @property {boolean} [simulates] whether the slide comes from `deck.html`, because its own page is
+ *   baked and cannot show what was asked for
  *
  * @typedef {Partial<Shown> & { key?: Key, of?: string }} Asked a change that a slide asks for; `of`
  *   is the page that it is limited to, if any
@@ -28,11 +30,18 @@ import { HOME, isHome } from "./origin.js";
 export const OPENING = "#run=0//0";
 
 /**
+ * The address of a slide in the file where all slides have the simulator.
+ * @type {(name: string, run?: string, view?: number) => string}
+ */
+export const inSimulator = (name, run = "", view = 0) =>
+  `deck.html#${name}${view ? `#view=${view}` : ""}${run}`;
+
+/**
  * A window that shows slides in a frame.
  *
  * @typedef {object} SlideWindow
  * @property {HTMLIFrameElement} frame
- * @property {(page: string) => void} load loads a page into it
+ * @property {(page: string, simulates?: boolean) => void} load loads a page into it
  * @property {(page: string) => boolean} isPage which pages it may show
  */
 
@@ -65,8 +74,8 @@ export function tellSlide(message) {
   tellNext();
 }
 
-/** Shows another slide. @type {(name: string) => void} */
-export function showSlide(name) {
+/** Shows another slide. @type {(name: string, simulates?: boolean) => void} */
+export function showSlide(name, simulates) {
   isLoading = true;
   telling = {};
   markBusy("slide", true);
@@ -76,7 +85,7 @@ export function showSlide(name) {
   WINDOW.frame?.blur();
   // WebKit would still send them to the frame.
   if (hadFocus) focus();
-  WINDOW.load(name);
+  WINDOW.load(name, simulates);
 }
 
 /** Whether there are keys that the slide has not handled yet. */
@@ -133,13 +142,14 @@ export function hearSlide(shown, change, does) {
     if (data?.press && isOurs) change({ key: data.press });
     if (source !== WINDOW.frame?.contentWindow) return;
 
-    const { name } = shown();
+    const { name, simulates } = shown();
     // After a reload, the browser may restore an earlier page into the frame.
-    if (data.ready && name && data.here !== name) return showSlide(name);
+    if (data.ready && name && data.here !== name) return showSlide(name, simulates);
 
     if (data.here !== name) return;
     if (data.ready) begin(data);
-    if (data.heard) {
+    // A slide that gives way to its simulator has the same name, but must get no more keys.
+    if (data.heard && !isLoading) {
       telling = undefined;
       tellNext();
     }
@@ -154,7 +164,7 @@ export function hearSlide(shown, change, does) {
       change({ name: page, run: /^(beat=|s\d)/.test(hash) ? `#${hash}` : "" });
     }
 
-    if (data.run && !isUndone) {
+    if (data.run && !isUndone && !(isLoading && simulates)) {
       run = data.run;
       change({ run, speed: data.speed, of: name });
     }
@@ -162,6 +172,8 @@ export function hearSlide(shown, change, does) {
     if (data.tab) change({ tab: data.tab });
     if (data.view >= 0) change({ view: data.view, of: name });
     if (data.guess >= 0) change({ guess: data.guess, of: name });
+
+    if (data.simulate && !simulates) change({ ...data.simulate, simulates: true, of: name });
 
     if (data.link) does.link?.(data.link);
     does[data.do]?.(data);

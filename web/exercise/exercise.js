@@ -4,6 +4,7 @@
  *
  * @import { Answers } from "./controls.js"
  */
+import { changeAddress } from "../address.js";
 import { find, findAll, make } from "../make.js";
 import { decodeScene, decodeVariant } from "../player/simulation/decode.js";
 import { sceneFrom } from "../player/simulation/scene.js";
@@ -218,7 +219,7 @@ export class Exercise {
       `${this.isChecked ? `/answer-${this.focus + 1}` : ""}${this.#playback ? "/watch" : ""}`;
     const embed = document.documentElement.dataset.embed === "" ? "#embed" : "";
     if (isAbove) tellTalk({ do: "moved", hash });
-    else if (!inTalk && !isStaying()) history.replaceState(history.state, "", embed + hash);
+    else if (!inTalk && !isStaying()) changeAddress("replaceState", history.state, embed + hash);
     tellTalk({ run: hash, speed: 1 });
   }
 }

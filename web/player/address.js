@@ -1,6 +1,7 @@
 /**
  * Keeps the current run in the address of the page, so that a reload or a bookmark opens it again.
  */
+import { changeAddress } from "../address.js";
 import { markBusy } from "../busy.js";
 import { isStaying } from "../reader/stay.js";
 import { inTalk, isAbove, tellTalk } from "../reader/talk.js";
@@ -20,7 +21,7 @@ export function addressKeeper(hashOfRun) {
     const hash = embed + hashOfRun();
     if (isAbove) tellTalk({ do: "moved", hash });
     else if (!inTalk && !isStaying()) {
-      history.replaceState(history.state, "", hash || location.href.split("#")[0]);
+      changeAddress("replaceState", history.state, hash || location.href.split("#")[0]);
     }
   };
 

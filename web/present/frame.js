@@ -2,7 +2,8 @@
  * The pages of the deck, and the frames that show them. Thanks to the frames, full screen survives
  * a change of page.
  */
-import { WINDOW } from "../framed.js";
+import { changeAddress } from "../address.js";
+import { inSimulator, WINDOW } from "../framed.js";
 import { isRefused } from "../links.js";
 
 /**
@@ -45,14 +46,6 @@ export function nameFrame(name) {
   frame.parentNode?.append(frame);
 }
 
-/**
- * Replaces this window with the one in which all slides have the simulator, unless it is that one.
- * @param {string} hash
- */
-export function openSimulator(hash) {
-  if (!DECK.shared) location.replace(`deck.html${hash}`);
-}
-
 /** @type {string | undefined} */
 let css;
 
@@ -65,17 +58,41 @@ function sharedPart(index) {
   return css.slice(start, css.indexOf(")", start));
 }
 
-/**
- * Shows a page in a frame, if it belongs to the deck.
- * @type {(frame: HTMLIFrameElement, name: string) => void}
- */
-export function load(frame, name) {
-  if (!isPage(name)) return;
+/** The HTML of a page; empty unless the deck is a single document. @param {string} name */
+function htmlOf(name) {
   const page = pageNamed(name);
   const parts = page ? page.html : DECK.overview;
   const html = parts?.map((part) => (typeof part === "number" ? sharedPart(part) : part));
-  if (html?.length) frame.srcdoc = html.join("");
-  else frame.contentWindow?.location.replace(name);
+  return html?.join("") ?? "";
+}
+
+/**
+ * Shows a page in a frame, if it belongs to the deck.
+ * @type {(frame: HTMLIFrameElement, name: string, simulates?: boolean) => void}
+ */
+export function load(frame, name, simulates) {
+  if (!isPage(name)) return;
+  const html = htmlOf(name);
+  if (html) frame.srcdoc = html;
+  else frame.contentWindow?.location.replace(simulates ? inSimulator(name) : name);
+}
+
+/** Whether this is the single document, in the frame where another window shows its slide. */
+export const isInPlaceOfSlide =
+  !!DECK.shared && parent !== window && /^synod-(above|talk)/.test(window.name);
+
+/**
+ * Replaces this document with the slide in its address, which then talks to the window around it
+ * like any other. On the disk, that window could not read the slide out of this file.
+ */
+export function becomeSlide() {
+  const [, name = "", run = ""] = /^#([\w-]+\.html)(.*)/.exec(location.hash) || [];
+  const html = htmlOf(pageNamed(name) ? name : DECK.pages[0].name);
+  // The slide would take a page's name in its address for a request to go there.
+  changeAddress("replaceState", null, run || "#");
+  document.open();
+  document.write(html);
+  document.close();
 }
 
 document.getElementById("slide")?.addEventListener("load", () => {
@@ -84,6 +101,7 @@ document.getElementById("slide")?.addEventListener("load", () => {
 
 Object.assign(WINDOW, {
   frame: document.getElementById("slide"),
-  load: (/** @type {string} */ name) => load(WINDOW.frame, name),
+  /** @type {typeof WINDOW.load} */
+  load: (name, simulates) => load(WINDOW.frame, name, simulates),
   isPage,
 });

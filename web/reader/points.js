@@ -2,6 +2,7 @@
  * Shows the text of a slide step by step, like the sentences of a story. The step is part of the
  * address, so that a reload, a link and the other window of a talk show the same.
  */
+import { changeAddress } from "../address.js";
 import { find, findAll } from "../make.js";
 import { markWay, WITHIN } from "./go.js";
 import { isStaying } from "./stay.js";
@@ -43,6 +44,8 @@ export function startPoints() {
   const lastStages = codes.map(({ dataset }) => Number(dataset.from) + (dataset.stages - 1));
   const count = Math.max(0, ...blocks.map(stepOf), ...lastStages);
   if (!count) return;
+  // A screen reader then reads the new point, and not all that came before it.
+  find("[data-points]").closest("[role=status]")?.setAttribute("aria-atomic", "false");
   let seen = 0;
   const draw = () => {
     for (const block of blocks) {
@@ -60,7 +63,7 @@ export function startPoints() {
     const hash = seen ? `#beat=${seen}` : "";
     if (isAbove) tellTalk({ do: "moved", hash });
     else if (!inTalk && !isStaying()) {
-      history.replaceState(history.state, "", location.href.split("#")[0] + hash);
+      changeAddress("replaceState", history.state, location.href.split("#")[0] + hash);
     }
   };
   /** @param {number} by */

@@ -11,9 +11,12 @@
  * @import { Asked, Shown } from "../framed.js"
  */
 import { find, findAll, make } from "../make.js";
+import { changeAddress } from "../address.js";
 import { keepAwake } from "../awake.js";
 import { markBusy } from "../busy.js";
-import { hasKeys, hearSlide, showSlide, takeKeys, tellSlide, WINDOW } from "../framed.js";
+import {
+  hasKeys, hearSlide, inSimulator, showSlide, takeKeys, tellSlide, WINDOW,
+} from "../framed.js";
 import { isLeaving, keep, leave } from "../pressed.js";
 import { root } from "../root.js";
 import { stored } from "../stored.js";
@@ -54,8 +57,9 @@ export function shouldStay(page) {
 /** @param {"pushState" | "replaceState"} how */
 function writeAddress(how) {
   const isOnDisk = location.protocol === "file:";
-  const state = { ...(how === "replaceState" && history.state), name: shown.name };
-  history[how](state, "", `${isOnDisk ? "#" : ""}${shown.name}${hash}`);
+  const { name, simulates } = shown;
+  const state = { ...(how === "replaceState" && history.state), name, simulates };
+  changeAddress(how, state, `${isOnDisk ? "#" : ""}${name}${hash}`);
 }
 
 /** The part of the page that says which slide is shown. */
@@ -63,15 +67,15 @@ const main = () => find("main");
 
 /**
  * Adds a frame with a page. The frame before it stays visible until this one is ready.
- * @param {string} page
+ * @type {typeof WINDOW.load}
  */
-function load(page) {
+function load(page, simulates) {
   const frame = make("iframe", {
     name: "synod-above",
     class: "above",
     title: word("slide"),
     allow: "fullscreen; clipboard-write",
-    src: page + hash,
+    src: simulates ? inSimulator(page, hash, shown.view) : page + hash,
   });
 
   // A host can forbid frames. Then the frame has loaded, but there is no slide in it.
@@ -102,26 +106,29 @@ function change({ key, of, ...kept }) {
   if (of && of !== shown.name) return;
 
   shown = { ...shown, ...kept };
-  if (!kept.name) return;
-  // A guess and the view of one actor belong to the slide that is left.
-  shown = { ...shown, view: 0, guess: -1 };
+  if (!kept.name && !kept.simulates) return;
+  // A guess, the view of one actor and the simulator belong to the slide that is left.
+  if (kept.name) shown = { ...shown, view: 0, guess: -1, simulates: false, ...kept };
   hash = shown.run;
-  writeAddress("pushState");
-  showSlide(kept.name);
+  writeAddress(shown.simulates ? "replaceState" : "pushState");
+  showSlide(shown.name, shown.simulates);
 }
 
-/** Shows a page of the deck above this one. @type {(page: string) => void} */
-export function stay(page) {
+/**
+ * Shows a page of the deck above this one.
+ * @type {(page: string, wanted?: Partial<Shown>) => void}
+ */
+export function stay(page, wanted) {
   const [name, run] = page.split("#");
   if (!isStaying()) {
     // The player writes its run into the address, so that the browser can go back to it.
     dispatchEvent(new Event("pagehide"));
     own = { name: hereName(), title: document.title, data: { ...main().dataset } };
-    history.replaceState({ ...history.state, name: own.name }, "");
+    changeAddress("replaceState", { ...history.state, name: own.name, simulates: false });
   }
 
   for (const dialog of findAll("dialog")) dialog.close();
-  change({ name, run: run ? `#${run}` : "" });
+  change({ name, run: run ? `#${run}` : "", ...wanted });
 }
 
 /** Shows this page again. */
@@ -180,7 +187,7 @@ const DOES = {
   homework() {
     // The mark that player/games/homework.js looks for belongs to the entry that has the address.
     const { state } = history;
-    if (!state?.isOwnHomework) history.replaceState({ ...state, isOwnHomework: true }, "");
+    if (!state?.isOwnHomework) changeAddress("replaceState", { ...state, isOwnHomework: true });
   },
   follow: ({ page, to }) => (document.fullscreenElement && page ? stay(page) : replaceBy(to)),
   fullscreen: toggleFullscreen,
@@ -209,15 +216,16 @@ export function startStaying() {
 
   addEventListener("popstate", ({ state }) => {
     if (!state?.name) return;
-    const isOwn = isStaying() && state.name === own.name;
-    if (!isOwn && state.name === (shown.name || hereName())) return;
+    const { name, simulates } = state;
+    const isOwn = isStaying() && name === own.name && !simulates;
+    if (!isOwn && name === (shown.name || hereName())) return;
 
     // The keys that still wait were meant for the slide that the reader has turned away from.
     takeKeys();
     if (isOwn) return uncover();
 
     [hash = ""] = /#(run|play|beat).*/.exec(location.hash) || [];
-    shown = { ...shown, name: state.name, run: hash, view: 0, guess: -1 };
-    showSlide(state.name);
+    shown = { ...shown, name, simulates, run: hash, view: 0, guess: -1 };
+    showSlide(name, simulates);
   });
 }

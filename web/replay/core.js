@@ -30,11 +30,12 @@ import { linksOf } from "./links.js";
 import { Page } from "./page.js";
 import { PARTS } from "./parts.js";
 import { Run } from "./run.js";
-import { openInSimulator } from "./simulator.js";
+import { openInSimulator, withdrawLink } from "./simulator.js";
 
 function startReplayer() {
   const film = decodeFilm(JSON.parse(find("#film").textContent));
   const run = new Run(film, (isNews) => {
+    withdrawLink();
     page.draw();
     updateAddress();
     wakeClock();
@@ -52,7 +53,10 @@ function startReplayer() {
 
   // The view of one actor and the diagram of the reader's own run need the simulator. The diagram's
   // tab only offers it, because the arrow keys pass that tab on their way to others.
-  DO.simulate = DO.knows = () => openInSimulator(links.current());
+  const simulate = (/** @type {number} */ view) =>
+    openInSimulator({ run: links.current(), speed: run.speed, view });
+  DO.simulate = () => simulate(0);
+  DO.knows = () => simulate(1);
   DO.diagram = () => {
     DO.lanes();
     if (run.isOwn()) DO.simulate();

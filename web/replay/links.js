@@ -83,7 +83,7 @@ export const linksOf = (film, run) => ({
   },
   open(hash) {
     const place = findPlace(film, hash);
-    if (!place) return openInSimulator(hash, true);
+    if (!place) return openInSimulator({ run: hash }, true);
     goTo(run, place);
     if (place.isOutdated) say(word("other_version"));
   },

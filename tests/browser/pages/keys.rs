@@ -196,6 +196,15 @@ pub async fn keys_change_slides_without_a_page_load(browser: &mut Browser) {
     browser.client.back().await.expect("there is a history");
     browser.wait_for(&format!("{CURRENT_SLIDE} === '3'")).await;
     browser.wait_for_slide(3).await;
+
+    // Safari refuses to change the address too often.
+    let refuse = "history.pushState = history.replaceState = () => { throw Error('too often') }";
+    browser.eval(&format!("void ({refuse})")).await;
+    for (key, expected) in [(Key::Left, 2), (Key::Left, 1), (Key::Right, 2)] {
+        browser.press_keys(&char::from(key).to_string()).await;
+        let is_there = format!("{CURRENT_SLIDE} === '{expected}'");
+        browser.wait_for(&is_there).await;
+    }
 }
 
 /// In full screen, no key is lost, however quickly somebody presses them.

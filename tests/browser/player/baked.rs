@@ -31,16 +31,23 @@ const OWN_RUNS: &str = "JSON.parse(document.querySelector('#film').textContent).
 
 const STATUS: &str = "document.querySelector('[role=status]').textContent";
 
+const IS_FULL_SCREEN: &str = "!!document.fullscreenElement";
+
+/// Whether the picture shows the view of one actor, and no part of the others' values.
+const HIDES_OTHERS: &str = "((parts) => parts.length > 0 && \
+    parts.every((part) => getComputedStyle(part).visibility === 'hidden'))\
+    ([...document.querySelectorAll('.known .hidden .value *')])";
+
 async fn open_baked(browser: &Browser, state: u32, fragment: &str) {
     open_slide_in(browser, browser.shipped_deck_dir(), state, fragment).await;
 }
 
-/// Waits until the window shows `deck.html`, and enters the frame with this slide.
+/// Waits until the window shows this slide from `deck.html`, and enters its frame.
 async fn enter_simulator(browser: &Browser, state: u32) {
-    let is_there =
-        "location.pathname.endsWith('/deck.html') && !!document.documentElement.dataset.window";
-    browser.wait_for(is_there).await;
-    let frame = browser.find_element("#slide").await;
+    let selector = "[data-window] #slide, .above.ready[src^=deck]";
+    let is_there = format!("!!document.querySelector('{selector}')");
+    browser.wait_for(&is_there).await;
+    let frame = browser.find_element(selector).await;
     frame
         .enter_frame()
         .await
@@ -162,6 +169,11 @@ pub async fn rest_is_one_click_away(browser: &mut Browser) {
         click_actor(browser, "client 1").await;
         seek_to_end(browser).await;
         let shown = browser.eval(PICTURE_STATE).await;
+        let is_full = way.len() == 1;
+        if is_full {
+            browser.press_keys("f").await;
+            browser.wait_for(IS_FULL_SCREEN).await;
+        }
 
         match way {
             "menu" => {
@@ -178,8 +190,22 @@ pub async fn rest_is_one_click_away(browser: &mut Browser) {
         browser
             .wait_for(&format!("{PICTURE_STATE} === {shown}"))
             .await;
+        if way == "k" {
+            browser.wait_for(HIDES_OTHERS).await;
+        }
         leave_frame(browser).await;
+        assert_eq!(browser.eval(IS_FULL_SCREEN).await, is_full, "{way}");
+        if is_full {
+            browser.eval("document.exitFullscreen()").await;
+        }
     }
+
+    // Where the slide cannot stay, the address says whose view was asked for.
+    let url = file_url(browser.shipped_deck_dir(), "deck.html#5.html#view=1#beat=3");
+    browser.open(&url).await;
+    enter_simulator(browser, 5).await;
+    browser.wait_for(HIDES_OTHERS).await;
+    leave_frame(browser).await;
 
     // The reader finds the tab and the guess as they have left them.
     open_baked(browser, 5, "").await;
@@ -253,6 +279,11 @@ pub async fn embedded_slide_offers_the_simulator(browser: &mut Browser) {
             &format!("deck.html#5.html{fragment}")
         )
     );
+
+    // The offer is not about the reader's own run.
+    click_actor(browser, "client 1").await;
+    let is_gone = "!document.querySelector('.under .simulate')";
+    browser.wait_for(is_gone).await;
 }
 
 /// Turns scenarios of the simulator into scenarios of the replayer.

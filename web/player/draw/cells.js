@@ -32,7 +32,8 @@ export function writeCells(label, list, palette) {
     const at = hidden + nth - forSign;
     const isFilled = nth >= forSign && at < list.length;
     cell.classList.toggle("filled", isFilled);
-    cell.setAttribute("visibility", nth < forSign ? "hidden" : "visible");
+    // With "visible", the cell would show through where the view of one actor hides the list.
+    cell.setAttribute("visibility", nth < forSign ? "hidden" : "inherit");
     texts[nth].textContent = isFilled ? inCell(list[at]) : "";
     setData(cell, "fill", isFilled ? palette.fillOfText(show(list[at])) : undefined);
   });

@@ -334,7 +334,7 @@ function write(label, value, words) {
     dots.forEach((dot, nth) =>
       dot.classList.toggle("filled", list.some(({ number }) => number === nth + 1)));
     const isMajority = list.length > dots.length / 2;
-    find("line", label)?.setAttribute("visibility", isMajority ? "visible" : "hidden");
+    find("line", label)?.setAttribute("visibility", isMajority ? "inherit" : "hidden");
   } else {
     const text = find("text", label);
     text.textContent = placeholderOf(label, value, words) ?? withDashes(words);

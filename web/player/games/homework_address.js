@@ -6,6 +6,7 @@
  * @property {string} id the student whose work it holds
  * @property {string} [run] the moves, as the fragment of an ordinary link
  */
+import { changeAddress } from "../../address.js";
 import { fill, word } from "../../words.js";
 import { say } from "../../reader/say.js";
 import { hereName, isAbove, tellTalk } from "../../reader/talk.js";
@@ -61,14 +62,16 @@ export function markOwnHomework(id) {
 
   const { history } = addressWindow;
   if (history.state?.isOwnHomework || id !== loadOwnId()) return;
-  history.replaceState({ ...history.state, isOwnHomework: true }, "");
+  changeAddress("replaceState", { ...history.state, isOwnHomework: true }, undefined, history);
 }
 
 /** After *Clear my progress*, the browser's Back button must not bring the homework back. */
 export function forgetClearedHomework() {
   const { history, location } = addressWindow;
   const isCleared = () => history.state?.isOwnHomework && !loadOwnId();
-  if (isCleared()) history.replaceState(null, "", location.href.replace(/#homework=.*/, ""));
+  if (isCleared()) {
+    changeAddress("replaceState", null, location.href.replace(/#homework=.*/, ""), history);
+  }
 
   // A page from the back-forward cache does not start its scripts again.
   addressWindow.onpageshow = ({ persisted }) => {

@@ -117,7 +117,7 @@ pub(crate) fn draw_membership_dots(
             .set("x2", format_percent_as_em(x(n_members - 1) + DOT_RADIUS))
             .set("y1", format_percent_as_em(UNDERLINE_OFFSET))
             .set("y2", format_percent_as_em(UNDERLINE_OFFSET))
-            .set("visibility", if is_majority { "visible" } else { "hidden" });
+            .set("visibility", if is_majority { "inherit" } else { "hidden" });
         group = group.add(line);
     }
     group

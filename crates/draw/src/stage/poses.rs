@@ -107,7 +107,7 @@ pub(super) fn paint_poses(
 
     let painted = poses.iter().zip(&figures).map(|(pose, elements)| {
         let value_of = |Slot(element, name): &Slot| elements[*element].get(name).cloned();
-        let mut names = Vec::from(layouts.map(|layout| spoken_name(pose, layout)));
+        let mut names = Vec::from(layouts.map(|layout| spoken_name(pose, layouts[0], layout)));
         if names.iter().all(|name| *name == names[0]) {
             names.truncate(1);
         }

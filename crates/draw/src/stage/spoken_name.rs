@@ -22,11 +22,12 @@ struct Phrase {
 /// Phrases that belong together. A comma separates them from the next.
 type Clause = Vec<Phrase>;
 
-/// Returns the name of an actor. Its layout decides which labels are visible.
-pub(super) fn spoken_name(pose: &Pose, layout: &Layout) -> String {
+/// Returns the name of an actor. Its `layout` decides which labels are visible. Their words are the
+/// same in all layouts, because the figure is `drawn` only once.
+pub(super) fn spoken_name(pose: &Pose, drawn: &Layout, layout: &Layout) -> String {
     let Pose { picture, actor, .. } = pose;
     let words = picture.words();
-    let initial = initial_of(picture, *actor, layout.card(*actor)).text;
+    let initial = initial_of(picture, *actor, drawn.card(*actor)).text;
     let role = role_display_name(picture, picture.cast().role_name(*actor), 1);
     let mut clauses = vec![vec![phrase(&initial, true), phrase(&role, false)]];
 
@@ -43,7 +44,7 @@ pub(super) fn spoken_name(pose: &Pose, layout: &Layout) -> String {
     }
 
     for index in 0..picture.registers(*actor).len() {
-        let mut clause = describe_register(pose, index, layout);
+        let mut clause = describe_register(pose, index, drawn, layout);
         if pose
             .highlights
             .blamed
@@ -59,7 +60,7 @@ pub(super) fn spoken_name(pose: &Pose, layout: &Layout) -> String {
 }
 
 /// Describes a register if it can be seen, be it as a text, a colour or a mark.
-fn describe_register(pose: &Pose, index: usize, layout: &Layout) -> Clause {
+fn describe_register(pose: &Pose, index: usize, drawn: &Layout, layout: &Layout) -> Clause {
     let Pose { picture, actor, .. } = pose;
     let register = &picture.registers(*actor)[index];
     let mut visible = picture.visible_registers(*actor);
@@ -78,15 +79,18 @@ fn describe_register(pose: &Pose, index: usize, layout: &Layout) -> Clause {
     };
 
     // Dots, dashes and shortened lists say less than the words.
-    let card = layout.card(*actor);
-    let value = draw_register_value(picture, *actor, slot, index, card, layout.font());
+    let card = drawn.card(*actor);
+    let value = draw_register_value(picture, *actor, slot, index, card, drawn.font());
     let mut written = list_texts(&value);
     written.retain(|text| text != "–");
     let words = register.placeholder().unwrap_or(register.value.clone());
     let is_written = written.join(", ") == words;
 
     let mut clause = vec![
-        phrase(&register.name, card.slots[slot].name.is_some()),
+        phrase(
+            &register.name,
+            layout.card(*actor).slots[slot].name.is_some(),
+        ),
         phrase(&words, is_written),
     ];
     if !is_written {
