@@ -1332,3 +1332,14 @@ fn the_report_has_no_noise() {
         "{report}"
     );
 }
+
+#[test]
+fn the_foot_of_a_table_comes_last() {
+    let [head, body, foot] = ["thead", "tbody", "tfoot"]
+        .map(|part| format!("<{part}><tr><td>{part}</td><td>1</td></tr></{part}>"));
+    let import = |parts: String| table("a.qmd", &format!("## A\n\n<table>{parts}</table>"));
+    assert_eq!(
+        import(format!("{foot}{body}{head}")),
+        import(format!("{head}{body}{foot}"))
+    );
+}
