@@ -89,9 +89,13 @@ name: string,
 data: string, };
 
 /**
- * A fault for the actors that hold a word in one of their registers.
+ * A click of a button that gets its target when the button is pressed.
  */
-export type AimedFault = {
+export type AimedClick = {
+/**
+ * How many of the button's other clicks come before it.
+ */
+place: number, } & ({
 /**
  * The name of the fault.
  */
@@ -99,7 +103,31 @@ fault: string,
 /**
  * The word.
  */
-word: string, };
+word: string, } | {
+/**
+ * The name of the fault.
+ */
+fault: string,
+/**
+ * The sender.
+ */
+from: number,
+/**
+ * The receiver.
+ */
+to: number, } | {
+/**
+ * The actor.
+ */
+actor: number,
+/**
+ * The index of the action among the rules of the actor's role.
+ */
+rule: number,
+/**
+ * The parameter as written.
+ */
+parameter: string, });
 
 /**
  * Where the scene of a slide comes from.
@@ -2094,9 +2122,9 @@ reveal?: [number, number],
  */
 buttons: Array<Array<WireClick>>,
 /**
- * The faults of each button for whoever holds a word.
+ * The clicks of each button that get their targets when it is pressed.
  */
-aimed?: Array<Array<AimedFault>>,
+aimed?: Array<Array<AimedClick>>,
 /**
  * The role and the register of each entry in the table of values.
  */

@@ -50,7 +50,7 @@ const PAST_THE_SOURCE = [
   // Games search for dead ends, renumber actors, and keep moves as links.
   "games/{dead_end,homework,kept_moves}.js",
   // Only a few pages have these, and whatever the source uses is on every page.
-  "cover.js",
+  "{buttons,cover}.js",
   "parts/{guess,lists}.js",
 ];
 

@@ -1,6 +1,7 @@
 //! Tests what a scene can tell and ask: stories, guesses, dares, exercises and homework.
 
 pub mod baking;
+mod buttons;
 mod class_lists;
 pub mod dares;
 pub mod exercises;

@@ -225,7 +225,8 @@ test("a message takes over a second", () => {
   const mute = { ...SERVER, rules: [onMessage(0, 1)([], [])] };
   const run = start({ drive: "step", program: { roles: [CLIENT, mute] } });
   run.click(move("act", 0));
-  assert.deepEqual([totalMs(play(run)) > 1000, run.now], [true, 401]);
+  // Both requests arrive at 401 ms, and the sentence about the second takes a millisecond more.
+  assert.deepEqual([totalMs(play(run)) > 1000, run.now], [true, 402]);
 });
 
 test("a timer of a fixed length takes that long, and long random ones pass faster", () => {

@@ -2,6 +2,7 @@
 import "./words.mjs";
 import assert from "node:assert/strict";
 import test from "node:test";
+import { readingMs } from "../../web/player/playback/pace.js";
 import { isOverLimit } from "../../web/player/simulation/limit.js";
 import { doable, hasCrashSign } from "../../web/player/simulation/offers.js";
 import {
@@ -82,6 +83,26 @@ test("every write that a store refuses is told, and is the last word", () => {
     }
   }
   assert.ok(nRefusals > N_PROTOCOLS / 2);
+});
+
+test("messages that are ignored at the last moment of a run each get their reading time", () => {
+  const roles = [
+    role("store", [["highest", 5, true]], FENCES[0].rules),
+    writer("worker", 1, { isOutside: true }),
+  ];
+  for (const drive of ["auto", "step"]) {
+    const run = startRun(scene({ program: { roles }, cast: [3, 1], drive }));
+    run.click(move("act", 3));
+    const shownMs = {};
+    for (; run.isBusy(); run.tick(20)) {
+      const words = run.sentence()?.words;
+      shownMs[words] = (shownMs[words] ?? 0) + 20;
+    }
+    for (const number of [1, 2, 3]) {
+      const words = `Store ${number} ignores the message “request” from the worker.`;
+      assert.ok(shownMs[words] >= readingMs(words), `${drive}: ${words}`);
+    }
+  }
 });
 
 test("only an actor with an action by hand is crashed by a sign of its own", () => {

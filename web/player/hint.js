@@ -1,4 +1,4 @@
-/** The hint about signs, on the first slide that plays. */
+/** The hint about signs on the first slide that plays, or about messages that can be clicked. */
 import { find } from "../make.js";
 import { stored } from "../stored.js";
 
@@ -11,6 +11,9 @@ const UNDERSTOOD = "synod-signs";
  */
 export function hintOf() {
   const hint = find(".hint");
+  // Nothing else shows that messages can be clicked, and they only appear during a run.
+  if (hint?.matches("[data-always]")) return () => void (hint.hidden = false);
+
   let isUnderstood = !!stored(UNDERSTOOD, undefined, "localStorage");
   /** @type {boolean | undefined} */
   let had;

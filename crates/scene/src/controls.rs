@@ -43,17 +43,49 @@ pub struct Button {
     pub text: Spanned<String>,
     /// Its clicks, which all happen at the same moment.
     pub acts: Vec<ClickAction>,
-    /// Its faults for whoever holds a word at that moment, as in `kill leader`.
-    pub aimed: Vec<AimedFault>,
+    /// Those that depend on the state at that moment, so that the player has to aim them.
+    pub aimed: Vec<AimedClick>,
 }
 
-/// A fault for the actors that hold a word in one of their registers.
+/// A click of a button that gets its target when the button is pressed.
 #[derive(Clone, Debug, serde::Serialize, ts_rs::TS)]
-pub struct AimedFault {
-    /// The name of the fault.
-    pub fault: &'static str,
-    /// The word.
-    pub word: String,
+pub struct AimedClick {
+    /// How many of the button's other clicks come before it.
+    pub place: usize,
+    /// What it does, and to what.
+    #[serde(flatten)]
+    pub aim: Aim,
+}
+
+/// How the player finds the target of a click.
+#[derive(Clone, Debug, serde::Serialize, ts_rs::TS)]
+#[serde(untagged)]
+pub enum Aim {
+    /// A fault for the actors that hold a word in one of their registers, as in `kill leader`.
+    Holders {
+        /// The name of the fault.
+        fault: &'static str,
+        /// The word.
+        word: String,
+    },
+    /// A fault for the oldest message in flight between two actors.
+    Message {
+        /// The name of the fault.
+        fault: &'static str,
+        /// The sender.
+        from: u8,
+        /// The receiver.
+        to: u8,
+    },
+    /// An action whose parameter comes from a set or list that can change.
+    Action {
+        /// The actor.
+        actor: u8,
+        /// The index of the action among the rules of the actor's role.
+        rule: usize,
+        /// The parameter as written.
+        parameter: String,
+    },
 }
 
 impl Controls {

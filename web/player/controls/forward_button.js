@@ -27,6 +27,8 @@ export class ForwardButton {
   #guide;
   /** The author's words for going on to the story. @type {string | undefined} */
   #teaser = find("#teaser")?.content.textContent.trim();
+  /** Whether the story is a run that a search has found, which readers can easily miss. */
+  #isFound = !!find("main[data-found]");
   #isCover = !!find("body.cover");
 
   /** @param {PageRun} run @param {Guide} guide */
@@ -67,7 +69,8 @@ export class ForwardButton {
     if (this.#run.isOwn() && this.#isCover) return undefined;
 
     const { isInHeadline, isAnswered } = this.#guide.question();
-    return findForward(this.#run, !!this.#teaser || (isInHeadline && !isAnswered));
+    const hasMoreToSay = !!this.#teaser || this.#isFound || (isInHeadline && !isAnswered);
+    return findForward(this.#run, hasMoreToSay);
   }
 
   /** The words on the button. Undefined if the run has nothing more to show. */

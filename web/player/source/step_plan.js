@@ -84,10 +84,12 @@ function tellClick(scene, { verdict }, clicked, results) {
 
 /**
  * The steps from the clicks at one time up to, but not including, the time `to`. There are no
- * clicks at the beginning of a run that starts by itself.
- * @type {(scene: Scene, played: Timeline, clicks: Click[], from: number, to: number) => Step[]}
+ * clicks at the beginning of a run that starts by itself. Sentences about simultaneous events
+ * follow each other, so they may go on until the later time `toldTo`.
+ * @type {(scene: Scene, played: Timeline, clicks: Click[], from: number, to: number,
+ *   toldTo: number) => Step[]}
  */
-function stepsBetween(scene, played, clicks, from, to) {
+function stepsBetween(scene, played, clicks, from, to, toldTo) {
   const events = played.events.filter(({ at }) => at >= from && at < to);
   const clicked = [...new Set(clicks.flatMap((click) =>
     events.find((it) => hasCaused(click, it)) ?? []))];
@@ -103,8 +105,8 @@ function stepsBetween(scene, played, clicks, from, to) {
   const sentences = comment(scene, played, opening, all.slice(atOnce.length));
 
   const lastAt = Math.max(events.at(-1)?.at ?? from, sentences.at(-1)?.at ?? from);
-  const inTime = sentences.filter(({ at }) => at < to);
-  if (isOneStep) return [{ start: from, end: Math.min(lastAt, to - 1), sentences: inTime }];
+  const inTime = sentences.filter(({ at }) => at < toldTo);
+  if (isOneStep) return [{ start: from, end: Math.min(lastAt, toldTo - 1), sentences: inTime }];
 
   /** @type {Step[]} */
   const steps = [];
@@ -146,8 +148,11 @@ export function planSteps(scene, run, passed = 0) {
   const starts = scene.drive === "auto" || !own.length ? [left + 1, ...times] : times;
   starts.forEach((from, nth) => {
     const atOnce = own.filter(({ at }) => at === from);
-    const to = Math.min(starts[nth + 1] ?? Infinity, end + 1);
-    if (from < to) steps.push(...stepsBetween(scene, played, atOnce, from, to));
+    const next = starts[nth + 1] ?? Infinity;
+    const to = Math.min(next, end + 1);
+    // Nothing is said after a verdict or a stall, nor before it is known how the run goes on.
+    const toldTo = decided === undefined && !stall && played.rests ? next : to;
+    if (from < to) steps.push(...stepsBetween(scene, played, atOnce, from, to, toldTo));
   });
   for (const sentence of steps.flatMap(({ sentences }) => sentences)) {
     sentence.words = unticked(sentence.words, sentence.at, verdict);

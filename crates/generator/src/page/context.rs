@@ -566,6 +566,10 @@ pub(crate) struct PlayContext {
     pub opens_rule: bool,
     /// Whether readers decide which message arrives next.
     pub network: bool,
+    /// Whether its story is a run that `find` has found.
+    pub found: bool,
+    /// The hint that messages can be clicked; empty if they cannot.
+    pub message_hint: String,
     /// The challenge to the reader, if there is one.
     pub dare: Option<DareContext>,
     /// The values that homework asks for, if the scene is homework.

@@ -1,13 +1,15 @@
 //! Turns the keys of a scene that only affect its page into its [`Controls`].
 
-use crate::controls::{AimedFault, Button, Controls};
-use crate::schema::{RawButton, RawScene};
+use crate::controls::Controls;
+use crate::parse::buttons::ButtonResolver;
+use crate::schema::RawScene;
 use diagnostic::reader::Reader;
 use diagnostic::suggest;
 use protocol::claim::ClaimKind;
 use protocol::program::{Program, Role};
 use protocol::value::ActorId;
-use simulation::fault::{FAULTS, FaultTarget};
+use simulation::fault::{FAULTS, FaultSet};
+use simulation::settle::Drive;
 use simulation::timeline::Timeline;
 use simulation::world::Rules;
 use story::clicks;
@@ -18,15 +20,30 @@ pub(super) fn resolve_controls(
     raw: &RawScene,
     rules: Rules<'_>,
     opening: &Timeline,
+    drive: Drive,
+    mut faults: FaultSet,
     reader: &Reader,
 ) -> Controls {
+    // Readers may also undo the faults of a story, which are not known yet.
+    if !raw.story.is_empty() {
+        for undo in FAULTS.iter().filter_map(|info| info.undone_by) {
+            faults.insert(undo);
+        }
+    }
+    let buttons = ButtonResolver {
+        rules,
+        opening,
+        drive,
+        faults,
+        reader,
+    };
     let reveal = raw.reveal.as_ref();
     Controls {
         reveal: reveal.and_then(|reveal| resolve_register_to_reveal(reveal, rules, reader)),
         buttons: raw
             .buttons
             .iter()
-            .map(|button| resolve_button(button, rules, opening, reader))
+            .map(|button| buttons.resolve(button))
             .collect(),
         values: resolve_value_table_registers(&raw.values, rules.program, reader),
         opens_values: !raw.values.is_empty(),
@@ -88,47 +105,6 @@ fn resolve_register_to_reveal(
     }
 
     Some((actor, index?))
-}
-
-fn resolve_button(
-    raw: &RawButton,
-    rules: Rules<'_>,
-    opening: &Timeline,
-    reader: &Reader,
-) -> Button {
-    let mut acts = Vec::new();
-    let mut aimed = Vec::new();
-    for click in &raw.clicks {
-        if let Some(fault) = parse_aimed_fault(&click.value, rules.program) {
-            aimed.push(fault);
-        } else if let Some(parsed) = clicks::parse_click(click, rules, reader) {
-            acts.extend(clicks::resolve_click(&parsed.action, rules, opening));
-        }
-    }
-    Button {
-        text: raw.say.clone(),
-        acts,
-        aimed,
-    }
-}
-
-/// Reads a click such as `kill leader`, in which the second word is a value and not a role.
-fn parse_aimed_fault(click: &str, program: &Program) -> Option<AimedFault> {
-    let (verb, word) = click.trim().split_once(' ')?;
-    let mut faults = FAULTS
-        .iter()
-        .filter(|info| info.target == FaultTarget::Actor);
-    let fault = faults.find(|info| info.name == verb || info.synonyms.contains(&verb))?;
-
-    let word = program.words.iter().find(|known| *known == word.trim())?;
-    let mut roles = program.roles.iter();
-    if roles.any(|role| role.name == *word || role.plural == *word) {
-        return None;
-    }
-    Some(AimedFault {
-        fault: fault.name,
-        word: word.clone(),
-    })
 }
 
 /// Resolves each name to the registers of that name in all roles.

@@ -28,6 +28,7 @@
 //! function returns `None` only if it has nothing to build on, and the reason has been reported.
 
 mod arrows;
+mod buttons;
 mod callout_keys;
 mod cast_keys;
 mod conflicts;
@@ -259,11 +260,14 @@ impl SceneParser<'_> {
         let cast = resolve_cast(raw, self.name, previous, self.deck, reader)?;
 
         let earlier = continued.map(|continued| continued.picture);
-        let written = self.resolve_written_picture(cast, earlier);
-        match &raw.protocol {
-            Some(protocol) => build_playing_scene(self, written, protocol, architecture),
-            None => Some(self.build_still_scene(written)),
+        let mut written = self.resolve_written_picture(cast, earlier);
+        if let Some(protocol) = &raw.protocol {
+            return build_playing_scene(self, written, protocol, architecture);
         }
+        // Messages come last, so that they are drawn on top.
+        let arrows = written.appearance.arrows.iter().cloned();
+        written.still.flights.splice(0..0, arrows);
+        Some(self.build_still_scene(written))
     }
 
     /// Resolves the keys that refer only to the cast, and inherits the rest from `earlier`.

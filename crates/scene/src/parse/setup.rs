@@ -145,7 +145,7 @@ impl PlayResolver<'_> {
             faults,
             timings,
             answers: answer::resolve_answers(&raw.guess, program, reader)?,
-            controls: resolve_controls(raw, rules, &run, reader),
+            controls: resolve_controls(raw, rules, &run, drive, faults, reader),
         };
         let mut play = Play::new(PlayParts {
             roster,

@@ -21,6 +21,7 @@ use scene::play::link;
 use scene::run::conclusion::judge_world;
 use scene::run::{DareSolution, Run};
 use simulation::claims;
+use simulation::fault::{FAULTS, FaultTarget};
 use std::collections::BTreeMap;
 use words::Words;
 
@@ -68,6 +69,8 @@ pub(super) fn build_play_context(
         values: !play.controls().values.is_empty(),
         opens_values: play.controls().opens_values,
         network: play.drive().has_manual_delivery(),
+        found: play.search().query().is_some() && !play.search().is_dare(),
+        message_hint: describe_message_faults(play).unwrap_or_default(),
         dare: dare.map(|dare| build_dare_context(run, dare)),
         goal: homework::build_goal_table(play),
         endings: build_ending_contexts(run),
@@ -118,6 +121,24 @@ fn control_html_by_key(run: &Run) -> BTreeMap<&'static str, Vec<String>> {
         controls.insert(key.name(), html.collect());
     }
     controls
+}
+
+/// Says what a click can do to a message, which has no ring to show that. Where readers deliver
+/// messages, these are buttons already.
+pub(super) fn describe_message_faults(play: &Play) -> Option<String> {
+    if play.drive().has_manual_delivery() || play.controls().is_guided || play.is_scripted() {
+        return None;
+    }
+    let words = play.words();
+    let offered = FAULTS
+        .iter()
+        .filter(|info| info.target == FaultTarget::Message && play.faults().contains(info.fault));
+    let verbs: Vec<&str> = offered.map(|info| words.text(info.name)).collect();
+    let does = match verbs.split_last()? {
+        (only, []) => (*only).to_string(),
+        (last, first) => words.format_text("or", &[("first", &first.join(", ")), ("last", last)]),
+    };
+    Some(words.format_text("message_hint", &[("does", &does)]))
 }
 
 /// Lists the numbers that readers may change.

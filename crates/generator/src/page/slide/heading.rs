@@ -2,6 +2,7 @@
 
 use crate::page::context::HeadingContext;
 use crate::page::renderer::PageRenderer;
+use crate::page::slide::controls::describe_message_faults;
 use crate::page::slide::text;
 use crate::page::slide::text::caption_and_standalone_images;
 use deck::code::highlight::escape_html;
@@ -96,15 +97,18 @@ impl PageRenderer<'_> {
         self.is_cover(index) || index + 1 == self.deck.slides.len()
     }
 
-    /// Whether a slide shows the legend for its picture: the first one that plays does, not
-    /// counting the cover, nor stories without a protocol, in which nothing can be clicked.
+    /// Whether a slide shows a hint about its picture. Each one on which messages can be clicked
+    /// says so, and the first of the others that plays explains the rings. The cover does not
+    /// count, nor do stories without a protocol, in which nothing can be clicked.
     pub(super) fn shows_legend(&self, index: usize) -> bool {
-        let plays = |index: usize| {
+        let has_message_hint = |index: usize| {
             let scene = self.scenes[index].filter(|scene| scene.parsed.exercise().is_none());
-            let play = scene.and_then(Scene::play);
-            !self.is_cover(index) && play.is_some_and(|play| !play.is_scripted())
+            let play = scene.and_then(Scene::play)?;
+            let plays = !self.is_cover(index) && !play.is_scripted();
+            plays.then(|| describe_message_faults(play).is_some())
         };
-        plays(index) && !(0..index).any(plays)
+        let is_first = || (0..index).all(|earlier| has_message_hint(earlier) != Some(false));
+        has_message_hint(index).is_some_and(|has_hint| has_hint || is_first())
     }
 
     /// Like [`PageRenderer::heading_text`], as HTML.

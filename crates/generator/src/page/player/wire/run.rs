@@ -6,7 +6,7 @@ use crate::page::player::wire::story::{WireClick, WireDare, WireStory};
 use protocol::evaluate::SENDS_MAX;
 use protocol::program::Program;
 use protocol::value::{ActorId, LIST_MAX};
-use scene::controls::{AimedFault, Button, Controls};
+use scene::controls::{AimedClick, Button, Controls};
 use scene::play::Play;
 use scene::run::Run;
 use serde::{Serialize, Serializer};
@@ -69,8 +69,8 @@ pub(crate) struct WireRun<'a> {
     reveal: Option<(ActorId, usize)>,
     /// The clicks of each button below the picture.
     pub buttons: Vec<Vec<WireClick>>,
-    /// The faults of each button for whoever holds a word.
-    aimed: Option<Vec<&'a [AimedFault]>>,
+    /// The clicks of each button that get their targets when it is pressed.
+    aimed: Option<Vec<&'a [AimedClick]>>,
     /// The role and the register of each entry in the table of values.
     pub values: &'a [(usize, usize)],
     /// The labels of the lines that are struck out when the slide opens.
@@ -148,7 +148,7 @@ impl<'a> WireRun<'a> {
         let has_message_menu = faults
             .iter()
             .any(|fault| fault.is_of_message && fault.is_offered);
-        let has_aimed_faults = buttons.iter().any(|button| !button.aimed.is_empty());
+        let has_aimed_clicks = buttons.iter().any(|button| !button.aimed.is_empty());
         let aimed = buttons.iter().map(|button| button.aimed.as_slice());
 
         WireRun {
@@ -183,7 +183,7 @@ impl<'a> WireRun<'a> {
             carried: has_message_menu.then_some(&program.message_parameter_names),
             reveal: *reveal,
             buttons: buttons.iter().map(list_button_clicks).collect(),
-            aimed: has_aimed_faults.then(|| aimed.collect()),
+            aimed: has_aimed_clicks.then(|| aimed.collect()),
             values,
             lacks: switches
                 .offered()
