@@ -1462,3 +1462,59 @@ invariant counts
         cost(20)
     );
 }
+
+/// A service that charges once for each key. `RULE` stands for the lines that decide.
+const PAYMENTS: &str = "role shop outside
+    tries = 0
+    action pay by hand
+        when tries < 2
+        tries = tries + 1
+        send charge(17) to bank
+role bank
+    charged = 0
+    keys = []
+    on charge(key)
+RULE
+invariant charged_once
+    bank.charged <= 40
+";
+
+#[test]
+fn a_failed_find_names_the_branches_that_a_label_has_removed() {
+    let scene = "cast = { shop = 1, bank = 1 }\nwithout = [\"key\"]\nfind = \"charged_once\"\n";
+    let charge = "            append key to keys\n            charged = charged + 40";
+    for (condition, removed) in [
+        (
+            "if key in keys @key\n            say \"Again.\"\n        else",
+            "its `else`",
+        ),
+        ("if not (key in keys) @key", "the lines below it"),
+    ] {
+        let protocol = PAYMENTS.replace("RULE", &format!("        {condition}\n{charge}"));
+        let messages = assert_fails(&protocol, scene);
+        let note = format!("without `@key`, this `if` is removed together with {removed}");
+        assert!(messages.contains(&note), "{messages}");
+    }
+}
+
+#[test]
+fn an_invariant_whose_registers_a_crash_resets_gets_one_warning() {
+    let rule = "        when not (key in keys)
+        append key to keys
+        charged = charged + 40";
+    let search = "search every order of 1 shop, 1 bank, crashes\n";
+    let protocol = PAYMENTS.replace("RULE", rule) + search + search;
+    let count_warnings = |protocol: &str| {
+        let messages = assert_builds(protocol, "cast = { shop = 1, bank = 1 }\n");
+        messages.matches("a crash resets all that it reads").count()
+    };
+    assert_eq!(count_warnings(&protocol), 1);
+    assert_eq!(count_warnings(&protocol.replace(", crashes", "")), 0);
+
+    let durable = protocol.replace("    charged = 0", "    charged = 0 durable");
+    assert_fails(&durable, "cast = { shop = 1, bank = 1 }\n");
+    assert_eq!(
+        count_warnings(&durable.replace("    keys = []", "    keys = [] durable")),
+        0
+    );
+}

@@ -167,6 +167,7 @@ pub fn verify(
         session.run_search_if_pending(job, usize::MAX);
     }
     session.report_unreached_goals(&jobs);
+    session.warn_about_erased_evidence(&jobs);
 
     let unsearched = session.n_postponed + jobs.iter().filter(|job| job.result.is_none()).count();
     Verification {

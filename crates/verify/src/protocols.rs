@@ -330,6 +330,21 @@ impl Session<'_, '_> {
         self.diagnostics.push(error);
     }
 
+    /// Warns about invariants that have passed a search with crashes, although a restart resets all
+    /// that they read. Each gets one warning, however many searches its protocol has.
+    pub fn warn_about_erased_evidence(&mut self, jobs: &[SearchJob<'_>]) {
+        let mut seen = BTreeSet::new();
+        for job in jobs {
+            let has_passed =
+                job.result.is_some() && !self.failed_protocols.contains(job.protocol_name);
+            if job.search.crashes && has_passed && seen.insert(job.protocol_name) {
+                let claims = job.program.claims.iter();
+                let warn = |claim| violations::erased_evidence_warning(job.program, claim);
+                self.diagnostics.extend(claims.filter_map(warn));
+            }
+        }
+    }
+
     /// Reports goals that no search of their protocol reaches.
     pub fn report_unreached_goals(&mut self, jobs: &[SearchJob<'_>]) {
         let mut by_name: BTreeMap<&str, Vec<&SearchJob<'_>>> = BTreeMap::new();

@@ -11,7 +11,9 @@ use checker::spec::{SearchMethod, SearchSpec};
 use diagnostic::{Diagnostic, Span, with_article};
 use protocol::ablation::retain_claims;
 use protocol::claim::{ClaimKind, ClaimScope};
-use protocol::program::{Claim, ClaimId, Program, Search, Trigger};
+use protocol::program::{
+    Claim, ClaimId, Expr, Instruction, Program, RegisterId, Role, Search, Trigger,
+};
 use protocol::value::{ActorId, Value};
 use protocol::{format, visit};
 use scene::play::verdict;
@@ -688,4 +690,57 @@ fn default_action_sentence(
 
 fn actor_name(rules: Rules<'_>, actor: ActorId) -> String {
     format::actor_display_name(rules.program, rules.cluster, actor)
+}
+
+/// Returns a warning if a restart resets every register that an invariant reads. The invariant then
+/// cannot compare what happens after a crash with what has happened before.
+pub(crate) fn erased_evidence_warning(program: &Program, claim: &Claim) -> Option<Diagnostic> {
+    let reads = read_sets::ReadSet::from_claim(claim, program);
+    // An invariant that asks who is up or what is in flight is about the present.
+    if !claim.is_invariant() || program.is_crash_stop() || reads.alive || reads.messages {
+        return None;
+    }
+
+    let mut names = Vec::new();
+    let mut has_record = false;
+    for (role, registers) in &reads.registers {
+        let role = &program.roles[*role];
+        // With a durable register or a rule for restarts, the author has decided what it forgets.
+        let is_decided = role.registers.iter().any(|it| it.durable)
+            || role.rules.iter().any(|it| it.trigger == Trigger::Restart);
+        for id in registers {
+            if role.outside || is_decided {
+                return None;
+            }
+            let register = &role.registers[*id];
+            names.push(format!("`{}.{}`", role.name, register.name));
+            has_record |= is_computed(role, *id);
+        }
+    }
+    // So is one about states such as `idle` and `inside`, which a crash really does end.
+    if !has_record {
+        return None;
+    }
+
+    let message = format!(
+        "`{}` may hold only because a crash resets all that it reads: {}",
+        claim.name,
+        names.join(", ")
+    );
+    let help = "make a register `durable` if it records what a crash cannot undo, such as a \
+                payment; if the role is meant to forget it, say so in a rule `on restart`";
+    Some(Diagnostic::warning(claim.span.clone(), message).help(help))
+}
+
+/// Returns whether a rule sets a register to anything but a constant.
+fn is_computed(role: &Role, register: RegisterId) -> bool {
+    let mut found = false;
+    for rule in &role.rules {
+        visit::walk_statements(&rule.body, &mut |statement| {
+            if let Instruction::Set(target, value) = &statement.does {
+                found |= *target == register && !matches!(value, Expr::Value(_));
+            }
+        });
+    }
+    found
 }

@@ -15,7 +15,8 @@ use checker::finding::Unit;
 use checker::result::SearchResult;
 use diagnostic::{Diagnostic, Diagnostics, format_thousands};
 use protocol::claim::ClaimKind;
-use protocol::program::ClaimId;
+use protocol::program::{ClaimId, Instruction};
+use protocol::visit::walk_statements;
 use simulation::claims::condition_holds_in_world;
 use simulation::moves::{self, Move};
 use std::sync::Arc;
@@ -283,5 +284,45 @@ fn run_not_found_error(play: &Play, find: &RunQuery, result: &SearchResult) -> D
         }
     };
 
-    Diagnostic::error(find.span.clone(), message).help(help)
+    let error = Diagnostic::error(find.span.clone(), message).help(help);
+    if is_at_start || !result.broken.is_empty() {
+        return error;
+    }
+    explain_removed_branches(play, error)
+}
+
+/// Adds to an error that `without` has removed a whole `if`, if it has. Authors who label an `if`
+/// often expect to remove only its condition.
+fn explain_removed_branches(play: &Play, error: Diagnostic) -> Diagnostic {
+    let program = play.switches().full();
+    let mut removed = Vec::new();
+    for rule in program.roles.iter().flat_map(|role| &role.rules) {
+        walk_statements(&rule.body, &mut |statement| {
+            if let Instruction::If(_, _, otherwise) = &statement.does
+                && let Some(label) = statement.label.map(|id| &program.labels[usize::from(id)])
+                && play.switches().removed().contains(label)
+            {
+                removed.push((statement, label, !otherwise.is_empty()));
+            }
+        });
+    }
+    // An `else` is the greater surprise.
+    let Some((statement, label, has_else)) = removed.into_iter().min_by_key(|it| !it.2) else {
+        return error;
+    };
+
+    let lines = if has_else {
+        "its `else`"
+    } else {
+        "the lines below it"
+    };
+    let span = program.source.span(statement.range.clone());
+    let note = format!("without `@{label}`, this `if` is removed together with {lines}");
+    let help =
+        "if some of these lines should still run, label only the others, or a guard (`when`)";
+    let help = match &error.help {
+        Some(other) => format!("{help}; otherwise, {other}"),
+        None => help.to_string(),
+    };
+    error.with_related_span(span, note).help(help)
 }
