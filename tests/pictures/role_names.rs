@@ -137,3 +137,13 @@ fn two_roles_of_a_picture_have_different_names() {
     let expected = "the name `Käufer` is shown for both `seller` and `buyer`";
     assert!(site.is_none() && messages.contains(expected), "{messages}");
 }
+
+#[test]
+fn a_name_with_a_hyphen_a_digit_or_a_capital_is_shown_as_typed() {
+    for (name, wrong) in [("pay-api", "Pay-api"), ("ec2", "Ec2"), ("iShop", "IShop")] {
+        let settings = format!("[role.buyer]\nname = \"{name}\"\n");
+        let site = build_or_panic(&shop_deck(SHOP, &settings));
+        let page = reader_visible_html(&page_html(&site, "index.html"));
+        assert!(page.contains(name) && !page.contains(wrong), "{name}");
+    }
+}

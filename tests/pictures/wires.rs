@@ -1,6 +1,7 @@
-//! Tests which wires a still picture leaves out.
+//! Tests which wires a still picture leaves out, and which have arrowheads.
 
 use crate::course::lessons::shared_content;
+use support::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
 use synod::draw::storyboard::Storyboard;
 
 #[test]
@@ -19,4 +20,64 @@ fn a_still_has_no_wires_across_its_arcs() {
 
     assert_eq!(count_wires(0), 0, "the servers talk among themselves");
     assert_eq!(count_wires(2), 3, "the client sends a request");
+}
+
+/// Returns the page of a picture that inherits this channel from the one before.
+fn page_with_channel(channel: &str) -> String {
+    let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
+    let scenes = format!(
+        "[scene.a]\ncast = {{ web-shop = 1, bank = 1 }}\nchannels = [{channel:?}]\n\
+         [scene.b]\nafter = \"a\"\nslides = [0]\n"
+    );
+    page_html(
+        &build_or_panic(&make_inputs(table.as_bytes(), &scenes)),
+        "index.html",
+    )
+}
+
+#[test]
+fn a_channel_with_an_arrow_or_a_label_has_an_arrowhead() {
+    for (channel, expected) in [
+        ("web-shop > bank", [false, false]),
+        ("web-shop bank", [false, false]),
+        ("web-shop -> bank", [true, false]),
+        ("web-shop-->bank", [true, false]),
+        ("web-shop → bank", [true, false]),
+        ("web-shop > bank: HTTPS", [true, false]),
+        ("web-shop bank: HTTPS", [true, false]),
+        ("web-shop <- bank: HTTPS", [false, true]),
+        ("web-shop <-> bank: HTTPS", [true, true]),
+    ] {
+        let page = page_with_channel(channel);
+        let has_arrow =
+            |ends| page.contains(&format!("data-between=\"{ends}\" data-course=\"arrived\""));
+        assert_eq!(
+            ["web-shop 1, bank 1", "bank 1, web-shop 1"].map(has_arrow),
+            expected,
+            "{channel}"
+        );
+        assert_eq!(
+            page.contains("class=\"head\""),
+            expected.contains(&true),
+            "{channel}"
+        );
+        assert_eq!(
+            page.contains("HTTPS"),
+            channel.contains("HTTPS"),
+            "{channel}"
+        );
+    }
+}
+
+#[test]
+fn a_story_refuses_a_label_on_a_channel() {
+    let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
+    let scenes = "[scene.a]\nslides = [0]\ncast = { shop = 1, bank = 1 }\n\
+                  channels = ['shop > bank: HTTPS']\n\
+                  story = [{ say = 'It pays.', do = 'shop > bank: pay' }]\n";
+    let (_, messages) = try_build(&make_inputs(table.as_bytes(), scenes));
+    assert!(
+        messages.contains("only a still picture has labels"),
+        "{messages}"
+    );
 }

@@ -7,8 +7,9 @@ import { actor, call } from "./program.mjs";
 import { click, scene, startRun } from "./scenes.mjs";
 
 // These modules need a page when they are loaded.
-const { wordsOf } = await import("../../web/player/caption.js");
+const { renderLine, wordsOf } = await import("../../web/player/caption.js");
 const { drawJudges } = await import("../../web/player/panels/judges.js");
+const { capitalized } = await import("../../web/player/simulation/story.js");
 const { playRun } = await import("../../web/player/simulation/timeline.js");
 
 /** The text below the picture at a time of a run. */
@@ -36,4 +37,16 @@ test("a badge makes no claim that depends on whether those who are cut off count
   };
   assert.deepEqual([badge([]), badge([click(1, "kill", 2)]), badge([click(1, "isolate", 2)])],
     ["up", "down", ""]);
+});
+
+test("a word is coloured only if somebody holds it", () => {
+  const one = { actors: [], palette: { words: [{ text: "paid", fill: "green" }] } };
+  const isColoured = (registers) =>
+    renderLine(one, { words: "Ada paid $80." }, { actors: [{ registers }] }).length > 1;
+  assert.deepEqual([["waiting"], ["paid"], [1, ["paid"]]].map(isColoured), [false, true, true]);
+});
+
+test("a name with a hyphen, a digit or a capital begins a sentence as it was typed", () => {
+  assert.equal(capitalized("pay-api asks. ✕ ec2 fails. iShop waits. server 1 waits."),
+    "pay-api asks. ✕ ec2 fails. iShop waits. Server 1 waits.");
 });

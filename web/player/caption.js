@@ -1,10 +1,10 @@
 /**
  * Turns what the narrator says into the nodes below the picture.
  *
- * @import { Run, Scene } from "./types.js"
+ * @import { Run, Scene, World } from "./types.js"
  * @import { Said } from "./source/narrator.js"
  */
-import { fill } from "../words.js";
+import { fill, word } from "../words.js";
 import { find, make } from "../make.js";
 import { AS_WRITTEN } from "./playback/source.js";
 
@@ -26,22 +26,35 @@ export function wordsOf(run) {
   return `${plainText(line)} ${line.note ?? ""}`.trim();
 }
 
-/** @type {(scene: Scene, said: Said) => (string | Node)[]} */
-export function renderLine(scene, said) {
-  const { words, quotes, note } = said;
+/** @type {(scene: Scene, said: Said, world: World) => (string | Node)[]} */
+export function renderLine(scene, said, world) {
+  const { words, quotes, note, event } = said;
   const written = quotes && words === AS_WRITTEN && writtenSentence(quotes);
   if (written) return [...written.cloneNode(true).childNodes];
-  return [...decorate(scene, plainText(said)), ...(note ? [" ", make("small", {}, note)] : [])];
+  const parts = decorate(scene, plainText(said), listHeldWords(event?.world ?? world));
+  return [...parts, ...(note ? [" ", make("small", {}, note)] : [])];
+}
+
+/** The words in all registers, as readers see them. @type {(world: World) => string[]} */
+function listHeldWords({ actors }) {
+  /** @type {(value: unknown) => string[]} */
+  const wordsIn = (value) => {
+    if (Array.isArray(value)) return value.flatMap(wordsIn);
+    return typeof value === "string" ? [value.replaceAll("_", " ")] : [];
+  };
+  const held = actors.flatMap(({ registers }) => wordsIn(registers));
+  return held.map((text) => word("register_values")?.[text] ?? text);
 }
 
 /**
  * Colours the sign and the values in a sentence of the protocol, as they are in those of a story.
- * @type {(scene: Scene, words: string) => (string | Node)[]}
+ * A value that is not `held`, such as `paid`, may be meant as an ordinary word.
+ * @type {(scene: Scene, words: string, held: string[]) => (string | Node)[]}
  */
-function decorate({ palette, actors }, words) {
+function decorate({ palette, actors }, words, held) {
   // A shorter value, such as `a` or `no`, may just as well be an ordinary word.
   const isValue = (/** @type {string} */ text) =>
-    /^\p{L}.{2}/u.test(text) && actors.every(({ name }) => name !== text);
+    /^\p{L}.{2}/u.test(text) && held.includes(text) && actors.every(({ name }) => name !== text);
   const fills = new Map(palette?.words.filter(({ text }) => isValue(text))
     .map(({ text, fill }) => [text.toLowerCase(), fill]));
   const values = [...fills.keys()].map((it) => it.replace(/[^\p{L}\d ]/gu, "."));

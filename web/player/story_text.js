@@ -56,7 +56,8 @@ export class StoryText {
     else if (this.#isSilent(line)) narration.announce(plainText(line), line.note);
     else {
       const isPending = line.asks.followsCaption;
-      narration.tell(renderLine(this.#scene, line), { isPending, isStory: !!story });
+      const nodes = renderLine(this.#scene, line, run.shownMoment().world);
+      narration.tell(nodes, { isPending, isStory: !!story });
     }
 
     // The sentence that broke a claim stays above the later ones, while the picture has its marks.

@@ -239,6 +239,7 @@ impl ParsedScene {
 
         if let SceneKind::Still(still) = &mut self.kind {
             let labels = still.flights.iter_mut().map(|flight| &mut flight.label);
+            let labels = labels.filter(|label| !label.is_empty());
             for text in still.names.values_mut().chain(labels) {
                 *text = translate_text(text);
             }

@@ -474,8 +474,14 @@ fn format_placeholders(placeholders: &BTreeSet<&str>) -> String {
         .join(", ")
 }
 
+/// Returns whether a name has a hyphen, a digit or a capital, like `checkout-api`, `s3` and
+/// `iPhone`. Such a name is not capitalized.
+pub fn has_fixed_spelling(name: &str) -> bool {
+    name.contains(|it: char| it == '-' || it.is_ascii_digit() || it.is_uppercase())
+}
+
 /// Capitalizes each sentence, even after a symbol: `✕ Acceptor 1 refuses.` A name of one letter
-/// stays as it is, as in `y crashes.`
+/// stays as it is, as in `y crashes.`, and so does one with a [fixed spelling](has_fixed_spelling).
 pub fn capitalize_sentences(sentences: &str) -> String {
     let mut out = String::with_capacity(sentences.len());
     let mut is_sentence_start = true;
@@ -486,7 +492,13 @@ pub fn capitalize_sentences(sentences: &str) -> String {
             is_sentence_start = false;
         }
         if is_sentence_start && character.is_alphanumeric() {
-            out.extend(character.to_uppercase());
+            let mut words =
+                sentences[offset..].split(|it: char| !it.is_alphanumeric() && it != '-');
+            if words.next().is_some_and(has_fixed_spelling) {
+                out.push(character);
+            } else {
+                out.extend(character.to_uppercase());
+            }
             is_sentence_start = false;
         } else {
             out.push(character);

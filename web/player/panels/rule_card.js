@@ -70,7 +70,11 @@ export class RuleCard {
     if (!group) return;
 
     group.className = isDone ? "traced" : "traced pending";
-    this.#write(find("h2", group), this.#heading(event, trace, group));
+    const heading = find("h2", group);
+    this.#write(heading, this.#heading(event, trace, group));
+    // The style sheet capitalizes the heading, which must not change a name like `pay-api`.
+    const isAsTyped = /^\p{Ll}.*[-\d\p{Lu}]/u.test(abbreviate(event.me));
+    if (isAsTyped) this.#set(heading, "class", "as-typed");
     if (envelope) {
       const sender = abbreviate(envelope.from ?? null);
       for (const variable of findAll("var", group)) this.#write(variable, [sender]);

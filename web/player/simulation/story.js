@@ -19,11 +19,11 @@ const LETTERS_MAX = 32;
 
 /**
  * Capitalizes the first letter of each sentence, even if a sign precedes it. A name of one letter
- * stays as it is.
+ * stays as it is, and so does one with a hyphen, a digit or a capital.
  * @param {string} sentences
  */
 export const capitalized = (sentences) =>
-  sentences.replace(/(^|\. )(\W )?(?![b-z] )./g, (start) => start.toUpperCase());
+  sentences.replace(/(^|\. )(\W )?(?![b-z] |\p{L}*[-\d\p{Lu}])./gu, (start) => start.toUpperCase());
 
 /**
  * A text about a run. Once a claim does not hold, nothing gets a ✓ any more.

@@ -7,7 +7,7 @@ use crate::shots::RuleCard;
 use crate::shots::pool::Pool;
 use deck::code::highlight::escape_html;
 use protocol::evaluate::Message;
-use protocol::format::actor_display_name;
+use protocol::format::{actor_display_name, format_value};
 use protocol::value::{ActorId, Value};
 use scene::Picture;
 use scene::appearance::fill::Fill;
@@ -16,6 +16,7 @@ use scene::picture::frames::beats::PlayedEvent;
 use scene::play::Play;
 use scene::pseudocode::tracer::trace_event;
 use simulation::timeline::Event;
+use simulation::world::World;
 use std::collections::BTreeMap;
 
 /// A shorter value, such as `a` or `no`, may just as well be an ordinary word.
@@ -90,7 +91,7 @@ impl<'a> Lines<'a> {
         let first = now.first()?.event;
         let texts: Vec<&str> = now.iter().map(|news| news.text.as_str()).collect();
         let line = Line {
-            sentence: Some(self.add_sentence(&texts.join(" "))),
+            sentence: Some(self.add_sentence(&texts.join(" "), recording.world_at(time_ms))),
             events: vec![list_actors(events[first].event)],
             rule: self.describe_rule(recording, events, Some(first)),
             ..Line::default()
@@ -98,9 +99,9 @@ impl<'a> Lines<'a> {
         Some(self.add(line))
     }
 
-    /// Adds a sentence of the protocol. Its sign and its values get their colours, as they have in
-    /// the sentences of a story.
-    pub fn add_sentence(&mut self, text: &str) -> usize {
+    /// Adds a sentence of the protocol. Its sign gets its colour, and so do the values that
+    /// somebody holds in `world`. Any other, such as `paid`, may be meant as an ordinary word.
+    pub fn add_sentence(&mut self, text: &str, world: &World) -> usize {
         let mut html = String::new();
         let mut rest = text;
         if let Some(sign) = text
@@ -112,7 +113,7 @@ impl<'a> Lines<'a> {
             rest = &text[sign.len_utf8()..];
         }
 
-        while let Some((start, end, fill)) = self.find_first_value(rest) {
+        while let Some((start, end, fill)) = self.find_first_value(rest, world) {
             let [before, value] = [&rest[..start], &rest[start..end]].map(escape_html);
             html += &format!(
                 "{before}<strong data-fill='{}'>{value}</strong>",
@@ -123,15 +124,25 @@ impl<'a> Lines<'a> {
         self.sentences.add(html + &escape_html(rest))
     }
 
-    /// Returns the start, the end and the colour of the first value in a text.
-    fn find_first_value(&self, text: &str) -> Option<(usize, usize, Fill)> {
+    /// Returns the start, the end and the colour of the first value in a text that is held.
+    fn find_first_value(&self, text: &str, world: &World) -> Option<(usize, usize, Fill)> {
         // A value may begin a sentence. Lowering only ASCII keeps the byte offsets.
         let text = text.to_ascii_lowercase();
         let found = self.values.iter().filter_map(|(word, fill)| {
             let start = find_word(&text, word)?;
-            Some((start, start + word.len(), *fill))
+            self.is_held(word, world)
+                .then_some((start, start + word.len(), *fill))
         });
         found.min_by_key(|(start, ..)| *start)
+    }
+
+    /// Returns whether a register of any actor has a value, also as a part of a list or a record.
+    fn is_held(&self, word: &str, world: &World) -> bool {
+        let mut values = world.actors.iter().flat_map(|actor| actor.registers.iter());
+        values.any(|value| {
+            let text = format_value(self.play.program(), self.play.cluster(), value);
+            find_word(&text.to_ascii_lowercase(), word).is_some()
+        })
     }
 
     /// Describes the rule of the event with this index, or that there is none.

@@ -277,8 +277,9 @@ impl Camera<'_> {
         };
         let hint = is_pause.then(|| self.play.words().text(way_on).to_string());
         let subject = sentence.event.map(|index| list_actors(events[index].event));
+        let world = node.recording.world_at(sentence.time_ms);
         Line {
-            sentence: Some(self.lines.add_sentence(&sentence.text)),
+            sentence: Some(self.lines.add_sentence(&sentence.text, world)),
             note: sentence.note.clone().or(hint),
             is_ending,
             follows_caption: !is_ending && (!has_ending || !signs.offers.is_empty()),

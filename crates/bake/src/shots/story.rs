@@ -265,8 +265,10 @@ impl Camera<'_> {
         rule.listed = latest.and_then(|event| self.lines.position_in_source(event));
 
         let is_generated = !story.has_authored_sentences();
+        let text = &story.beats[beat.index].text;
+        let world = recording.world_at(end_of_beats(self.play, beat.index + 1));
         Line {
-            sentence: is_generated.then(|| self.lines.add_sentence(&story.beats[beat.index].text)),
+            sentence: is_generated.then(|| self.lines.add_sentence(text, world)),
             follows_caption: self.is_led_by_clicks(beat),
             events: story
                 .events_of_beat(beat.index)

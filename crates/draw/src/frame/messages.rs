@@ -126,8 +126,10 @@ impl Placer<'_> {
             let roles = |flight: &Flight| (flight.from.role, flight.to.role);
             let group = groups.iter_mut().find(|copies| {
                 let first = &flights[copies[0]];
+                let is_by_role = self.picture.shows_system() || first.is_channel();
                 are_copies(first, flight)
-                    && (!self.picture.shows_system() || roles(first) == roles(flight))
+                    && first.is_channel() == flight.is_channel()
+                    && (!is_by_role || roles(first) == roles(flight))
             });
             match group {
                 Some(copies) if !is_choice => copies.push(index),

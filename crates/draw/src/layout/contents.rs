@@ -123,8 +123,7 @@ pub(crate) fn role_name(picture: &Picture, index: RoleIndex) -> String {
     }
     let name = describe::role_display_name(picture, role, n_actors);
 
-    // A name with capitals of its own, such as "iPhone", stays as it is.
-    if picture.view() == View::Cards || name.chars().any(char::is_uppercase) {
+    if picture.view() == View::Cards || words::has_fixed_spelling(&name) {
         return name;
     }
     let mut letters = name.chars();

@@ -54,6 +54,12 @@ pub(crate) fn draw(
 
     let staying = list_staying(picture, layout);
     for wire in layout.connections() {
+        let ways = [(wire.from, wire.to), (wire.to, wire.from)];
+        let is_its_arrow = |it: &Flight| it.is_channel() && ways.contains(&(it.from, it.to));
+        if flights.iter().any(is_its_arrow) {
+            continue;
+        }
+
         let (mut class, is_visible) = if wire.is_drawn {
             ("connection".to_string(), true)
         } else if !is_idle(picture, layout, wire) {

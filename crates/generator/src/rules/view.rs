@@ -147,8 +147,12 @@ fn render_event(run: &Run, palette: &Palette, event: &Event, trace: &Trace) -> O
     };
     let heading = render_heading(play, palette, event, trace, group);
     let rules = writer.render_group(role, group);
+    // The style sheet capitalizes the heading, which must not change a name like `pay-api`.
+    let who = abbreviate(play, &Value::Actor(outcome.actor));
+    let is_as_typed = who.starts_with(char::is_lowercase) && words::has_fixed_spelling(&who);
+    let class = if is_as_typed { " class='as-typed'" } else { "" };
     Some(format!(
-        "<div class='traced'><h2>{heading}</h2>{rules}</div>"
+        "<div class='traced'><h2{class}>{heading}</h2>{rules}</div>"
     ))
 }
 

@@ -72,6 +72,11 @@ impl Flight {
         self.label.clone()
     }
 
+    /// Returns whether it is no message, but an arrow in the `channels` of a still picture.
+    pub fn is_channel(&self) -> bool {
+        self.origin.is_none() && self.status == FlightStatus::Arrived
+    }
+
     /// Returns whether another message has the same sender and the same receiver.
     pub fn has_same_way(&self, other: &Flight) -> bool {
         self.from == other.from && self.to == other.to

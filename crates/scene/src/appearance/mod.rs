@@ -33,6 +33,9 @@ pub struct Appearance {
     pub cluster: Option<ClusterBox>,
     /// The connections in the key `channels`. Without these, the protocol decides.
     pub channels: Option<ActorPairs>,
+    /// Those of them that have a direction. A still picture draws them like messages that have
+    /// arrived.
+    pub arrows: Vec<flight::Flight>,
     /// The author's own description of the picture.
     pub description: Option<String>,
 }

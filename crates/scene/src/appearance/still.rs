@@ -65,6 +65,11 @@ impl EarlierPicture<'_> {
                 earlier.dead.clone()
             },
             registers,
+            arrows: if own.channels.is_some() {
+                own.arrows
+            } else {
+                earlier.arrows.clone()
+            },
             channels: own.channels.or_else(|| earlier.channels.clone()),
             cluster: own.cluster.or_else(|| earlier.cluster.clone()),
             view: earlier.view,

@@ -4,7 +4,7 @@
 use crate::appearance::Appearance;
 use crate::appearance::flight::{Flight, FlightStatus, Weight};
 use crate::appearance::still::StillPicture;
-use crate::cast::{Actor, Cast, RoleIndex};
+use crate::cast::{Actor, ActorPairs, Cast, RoleIndex};
 use crate::channels;
 use crate::schema::{RawCluster, RawScene};
 use crate::{ClusterBox, DisplayRegister, ValueForm, View};
@@ -26,6 +26,7 @@ pub(super) fn resolve_appearance(raw: &RawScene, cast: &Cast, reader: &Reader) -
     let names = ActorResolver { reader, cast };
     let cluster = raw.cluster.as_ref();
     let registers = raw.registers.as_deref().unwrap_or_default();
+    let (channels, arrows) = names.resolve_channels(raw);
     Appearance {
         view: View::Shapes,
         cluster: cluster.map(|cluster| names.resolve_cluster_box(cluster)),
@@ -35,7 +36,8 @@ pub(super) fn resolve_appearance(raw: &RawScene, cast: &Cast, reader: &Reader) -
             .expand_to_actors(registers, |registers| parse_registers(reader, registers)),
         chosen_fills: BTreeMap::new(),
         bubbles: names.expand_to_actors(&raw.says, |text| validate_label(reader, text)),
-        channels: (!raw.channels.is_empty()).then(|| names.resolve_channels(&raw.channels)),
+        channels: (!raw.channels.is_empty()).then_some(channels),
+        arrows,
         description: raw.description.as_ref().map(|text| text.value.clone()),
     }
 }
@@ -62,11 +64,44 @@ pub(crate) struct ActorResolver<'a> {
 }
 
 impl ActorResolver<'_> {
-    fn resolve_channels(self, channels: &[Spanned<String>]) -> BTreeSet<(Actor, Actor)> {
-        channels
-            .iter()
-            .flat_map(|channel| self.parse_channel(channel))
-            .collect()
+    /// Returns the pairs that the key `channels` connects, and the arrows among them.
+    fn resolve_channels(self, raw: &RawScene) -> (ActorPairs, Vec<Flight>) {
+        let mut pairs = ActorPairs::new();
+        let mut arrows = Vec::new();
+        for Spanned { value, span } in &raw.channels {
+            let (ends, label) = value.split_once(':').unwrap_or((value, ""));
+            let label = Spanned {
+                value: label.trim().to_string(),
+                span: span.clone(),
+            };
+            let mut label = validate_label(self.reader, &label);
+            if !label.is_empty() && (raw.protocol.is_some() || !raw.story.is_empty()) {
+                let message = "only a still picture has labels on its channels";
+                let help = "remove the label; here, the messages have labels of their own";
+                self.reader.error(span, message, help);
+            }
+
+            let Some((left, sign, right)) = self.parse_channel(ends.trim(), span) else {
+                continue;
+            };
+            pairs.extend(channels::connections_between(&left, &right));
+
+            let points_left = sign.starts_with(['<', '←', '↔']);
+            let points_right = match sign {
+                "" | ">" | ">>" => !label.is_empty(),
+                _ => sign.ends_with(['>', '→', '↔']),
+            };
+            for (has_head, from, to) in
+                [(points_right, &left, &right), (points_left, &right, &left)]
+            {
+                if has_head {
+                    // Two opposite arrows need their label only once.
+                    let label = std::mem::take(&mut label);
+                    arrows.extend(list_flights(from, to, &label, FlightStatus::Arrived));
+                }
+            }
+        }
+        (pairs, arrows)
     }
 
     fn resolve_actor_list(self, names: &[Spanned<String>]) -> BTreeSet<Actor> {
@@ -218,25 +253,7 @@ impl ActorResolver<'_> {
         let label = validate_label(self.reader, &label);
         let from = self.resolve_actors(&from);
         let to = self.resolve_actors(&to);
-
-        // A role sends to others; only an actor that is named twice sends to itself.
-        let is_to_itself = from.len() == 1 && to.len() == 1;
-        let pairs = from
-            .iter()
-            .flat_map(|from| to.iter().map(move |to| (*from, *to)))
-            .filter(|(from, to)| from != to || is_to_itself);
-        pairs
-            .map(|(from, to)| Flight {
-                from,
-                to,
-                label: label.clone(),
-                status: FlightStatus::InFlight,
-                fill: None,
-                is_refusal: false,
-                weight: Weight::Main,
-                origin: None,
-            })
-            .collect()
+        list_flights(&from, &to, &label, FlightStatus::InFlight)
     }
 
     /// Returns the help for an invalid channel, with examples from this cast.
@@ -251,36 +268,65 @@ impl ActorResolver<'_> {
         format!("write both ends: \"{first} {last}\" or \"{first} 1 {last} {number}\"")
     }
 
-    /// Parses `"client > server"`, `"client server"` or `"client 1 server 2"` into connections.
-    fn parse_channel(self, channel: &Spanned<String>) -> Vec<(Actor, Actor)> {
-        if let Some((from, to)) = channel.value.split_once('>') {
-            let from = self.resolve_actors_at(from.trim_end_matches('-'), &channel.span);
-            let to = self.resolve_actors_at(to.trim_start_matches('>'), &channel.span);
-            return channels::connections_between(&from, &to).collect();
+    /// Parses `"client -> server"`, `"client server"` or `"client 1 server 2"` into the actors at
+    /// both ends, and the sign between them.
+    fn parse_channel<'t>(
+        self,
+        text: &'t str,
+        span: &Span,
+    ) -> Option<(Vec<Actor>, &'t str, Vec<Actor>)> {
+        const HEADS: [char; 5] = ['>', '<', '→', '←', '↔'];
+        if let Some(head) = text.find(HEADS) {
+            let is_shaft = |it: char| it == '-' || it == '=';
+            let left = text[..head].trim_end_matches(is_shaft);
+            let right = text[head..].trim_start_matches(|it| is_shaft(it) || HEADS.contains(&it));
+            let sign = &text[left.len()..text.len() - right.len()];
+            let [left, right] = [left, right].map(|name| self.resolve_actors_at(name, span));
+            return Some((left, sign, right));
         }
 
-        let words: Vec<&str> = channel.value.split(' ').collect();
+        let words: Vec<&str> = text.split(' ').collect();
 
         // A name may have several words, so try every place at which the second could begin.
         for split in 1..words.len() {
             let from = self.cast.find_actors(&words[..split].join(" "));
             let to = self.cast.find_actors(&words[split..].join(" "));
             if !from.is_empty() && !to.is_empty() {
-                return channels::connections_between(&from, &to).collect();
+                return Some((from, "", to));
             }
         }
 
         if let [from, to] = words[..] {
-            self.resolve_role(from, &channel.span);
-            self.resolve_role(to, &channel.span);
+            self.resolve_role(from, span);
+            self.resolve_role(to, span);
         } else {
-            let message = format!("`{}` does not name two roles or two actors", channel.value);
-            let place = &channel.span;
-            self.reader
-                .error(place, message, self.channel_syntax_help());
+            let message = format!("`{text}` does not name two roles or two actors");
+            self.reader.error(span, message, self.channel_syntax_help());
         }
-        Vec::new()
+        None
     }
+}
+
+/// Returns an arrow from each sender to each receiver.
+fn list_flights(from: &[Actor], to: &[Actor], label: &str, status: FlightStatus) -> Vec<Flight> {
+    // A role sends to others; only an actor that is named twice sends to itself.
+    let is_to_itself = from.len() == 1 && to.len() == 1;
+    let pairs = from
+        .iter()
+        .flat_map(|from| to.iter().map(move |to| (*from, *to)))
+        .filter(|(from, to)| from != to || is_to_itself);
+    pairs
+        .map(|(from, to)| Flight {
+            from,
+            to,
+            label: label.to_string(),
+            status,
+            fill: None,
+            is_refusal: false,
+            weight: Weight::Main,
+            origin: None,
+        })
+        .collect()
 }
 
 /// Splits `client > server 2: pay 10` into the sender, the receiver and the label.

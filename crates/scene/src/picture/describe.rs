@@ -190,7 +190,8 @@ fn describe_cast_and_messages(picture: &Picture) -> String {
     {
         let from = actor_display_name(picture, *from);
         let to = actor_display_name(picture, *to);
-        let parts = [("message", label.as_str()), ("from", &from), ("to", &to)];
+        let label = if label.is_empty() { "→" } else { label };
+        let parts = [("message", label), ("from", &from), ("to", &to)];
         all.push(picture.words().format_text("message_between", &parts));
     }
 
