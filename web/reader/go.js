@@ -55,8 +55,11 @@ export const SUMMARY = { label: () => "", next: () => false, prev: () => false }
 
 /** The words for the next move within the slide, if there is one. */
 let labelWithin = "";
-/** The words that the forward link has. A deck's own template may have others, which then stay. */
+/** The words that the forward link has, before a browser translates them. */
 let shownLabel = word("next");
+const firstLabel = way("next")?.firstChild;
+/** A deck's own template may have other words, which then stay. */
+const hasOwnLabel = !(firstLabel instanceof Text) || firstLabel.data.trim() !== shownLabel;
 
 /**
  * Shows whether a link leads on within the slide, and not to another one.
@@ -89,10 +92,10 @@ export function drawForward() {
   const label = labelWithin || SUMMARY.label();
   enable(link, !!label);
 
-  const text = link.firstChild;
-  if (!(text instanceof Text) || text.data.trim() !== shownLabel) return;
+  if (hasOwnLabel || shownLabel === (label || word("next"))) return;
   shownLabel = label || word("next");
-  text.data = `${shownLabel} `;
+  // A translation may have put an element in the place of the text.
+  link.firstChild?.replaceWith(`${shownLabel} `);
   link.classList.toggle("worded", !!label && label !== word("continue_run"));
 }
 

@@ -10,6 +10,7 @@ pub mod navigation;
 pub mod older_browsers;
 pub mod ordinary_slides;
 pub mod page_layout;
+mod reading_aids;
 pub mod room;
 pub mod screens;
 pub mod slide_layout;
@@ -52,6 +53,8 @@ in_engine! { chromium, CHROMIUM:
     page_layout::slide_is_printed_with_its_story,
     page_layout::photos_on_handouts_cover_nothing,
     page_layout::footer_covers_nothing,
+    reading_aids::contrast_theme_hides_nothing,
+    reading_aids::points_are_announced_alone_on_a_translated_page,
     room::phone_shows_actors_at_an_ending_and_all_answers,
     room::text_keeps_its_size_in_a_box_that_scrolls,
     room::phone_shows_all_of_a_paxos_slide,
