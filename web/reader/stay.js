@@ -17,6 +17,7 @@ import { markBusy } from "../busy.js";
 import {
   hasKeys, hearSlide, inSimulator, showSlide, takeKeys, tellSlide, WINDOW,
 } from "../framed.js";
+import { isRefused } from "../links.js";
 import { isLeaving, keep, leave } from "../pressed.js";
 import { root } from "../root.js";
 import { stored } from "../stored.js";
@@ -78,12 +79,14 @@ function load(page, simulates) {
     src: simulates ? inSimulator(page, hash, shown.view) : page + hash,
   });
 
+  // The simulator's file may count as loaded before the slide that replaces it has started.
+  const patience = () => (simulates && !isRefused(frame) ? 8000 : 1000);
   // A host can forbid frames. Then the frame has loaded, but there is no slide in it.
   frame.onload = () => setTimeout(() => {
     if (!frame.isConnected || frame.matches(".ready")) return;
     stored(NO_FRAMES, "yes");
     replaceBy(frame.src);
-  }, 1000);
+  }, patience());
 
   WINDOW.frame = frame;
   document.body.append(frame);
