@@ -448,7 +448,9 @@ fn no_script_makes_markup_of_texts() {
     let scripts = scripts.map(|(path, source)| (path.as_str(), source.text.as_str()));
     for (path, text) in scripts.chain([("live.js", live)]) {
         for sink in html_sinks {
-            assert!(!text.contains(sink), "{path} has {sink}");
+            // `becomeSlide` writes a whole page that the build has made, as `srcdoc` shows one.
+            let n_allowed = usize::from((path, sink) == ("bundles/present.js", "document.write"));
+            assert_eq!(text.matches(sink).count(), n_allowed, "{sink} in {path}");
         }
     }
 }

@@ -170,7 +170,7 @@ mod tests {
             |members: &[bool]| draw_membership_dots(members, true, Percent::ZERO).to_string();
         assert_ne!(drawn(&[false, true, true]), drawn(&[true, true, false]));
         // The line under the dots says that these are a majority.
-        assert!(drawn(&[false, true, true]).contains("\"visible\""));
+        assert!(drawn(&[false, true, true]).contains("\"inherit\""));
         assert!(drawn(&[false, true, false]).contains("\"hidden\""));
     }
 }
