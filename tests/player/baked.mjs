@@ -3,7 +3,7 @@
  * is the folder of a deck with the key `bake`, and `SYNOD_DIST` that of the same deck without it.
  * Prints the number of runs.
  */
-import { readScene, startRun } from "./paxos/deck.mjs";
+import { readPage, readScene, startRun } from "./paxos/deck.mjs";
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { raw } from "../../web/player/simulation/evaluate.js";
@@ -75,6 +75,9 @@ let nRuns = 0;
 const names = readdirSync(process.env.SYNOD_BAKED);
 for (const page of names.filter((name) => /^(\d+|index)\.html$/.test(name))) {
   const slide = readBaked(page);
+  // A deck may give its values other names, such as "Request 1" for `request_1`.
+  const [, valueNames = "{}"] = /"register_values":(\{.*?\})/.exec(readPage(page)) ?? [];
+  globalThis.words.register_values = JSON.parse(valueNames);
   for (const baked of slide?.film.runs ?? []) {
     try {
       checkSigns(baked);
