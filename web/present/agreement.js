@@ -22,7 +22,7 @@ export function proper({ name, run, speed, curtain, tool, tab, view, guess, simu
   /** @type {Wanted} */
   const wanted = {};
   if (isPage(name)) wanted.name = name;
-  if (/^(#(run|play|beat|variant)=[\w./-]*)?$/.test(run ?? "-")) wanted.run = run;
+  if (/^(#(run|play|beat|variant)=[\w./-]*|#s\d+)?$/.test(run ?? "-")) wanted.run = run;
   if (speed > 0) wanted.speed = Number(speed);
   if (/^(black|white)?$/.test(curtain ?? "-")) wanted.curtain = curtain;
   if (/^(pointer|pen)?$/.test(tool ?? "-")) wanted.tool = tool;

@@ -57,9 +57,8 @@ export const SUMMARY = { label: () => "", next: () => false, prev: () => false }
 let labelWithin = "";
 /** The words that the forward link has, before a browser translates them. */
 let shownLabel = word("next");
-const firstLabel = way("next")?.firstChild;
 /** A deck's own template may have other words, which then stay. */
-const hasOwnLabel = !(firstLabel instanceof Text) || firstLabel.data.trim() !== shownLabel;
+const hasOwnLabel = way("next")?.firstChild?.nodeValue?.trim() !== shownLabel;
 
 /**
  * Shows whether a link leads on within the slide, and not to another one.

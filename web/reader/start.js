@@ -15,7 +15,7 @@ import { watchMouse } from "./quiet.js";
 import { say } from "./say.js";
 import { dropCurtain, liftCurtain, nameTheme, switchTheme, toggleFullscreen } from "./screen.js";
 import { startStaying } from "./stay.js";
-import { hereName, hereNumber, inTalk, listenToTalk, present } from "./talk.js";
+import { HEAR, hereName, hereNumber, inTalk, listenToTalk, present } from "./talk.js";
 import { watchTextBox } from "./text_box.js";
 
 Object.assign(DO, {
@@ -29,7 +29,7 @@ Object.assign(DO, {
   explore() {},
   reset: () => say(word("nothing_to_reset")),
   overview() {
-    find("[data-do=overview], :target a")?.click();
+    find("[data-do=overview], :target a, .overview [aria-current] a")?.click();
   },
   fullscreen: toggleFullscreen,
   presenter: () => present(),
@@ -38,6 +38,17 @@ Object.assign(DO, {
   theme: switchTheme,
   help,
 });
+
+/**
+ * Marks the slide from which a speaker has come to the overview. The frame of a talk has no
+ * address of its own for that.
+ * @param {string} fragment such as `#s15`
+ */
+function markInOverview(fragment) {
+  const slide = document.getElementById(fragment.slice(1))?.closest("li");
+  slide?.setAttribute("aria-current", "true");
+  slide?.scrollIntoView({ block: "center" });
+}
 
 /** Starts the page. */
 export function start() {
@@ -63,6 +74,7 @@ export function start() {
   nameTheme();
   preparePaper();
   if (hereNumber() >= 0) recordVisit(hereName(), hereNumber() === endsOf(states()).last);
+  if (find("body.overview")) HEAR.run = markInOverview;
   listenToTalk();
   watchTextBox(find(".pictured .said"));
 

@@ -810,6 +810,23 @@ pub async fn full_screen_holds_a_wake_lock(browser: &mut Browser) {
     browser.press_keys("f").await;
 }
 
+/// The key that opens the overview also leads back to the slide, in both windows.
+pub async fn overview_key_leads_back_to_the_slide(browser: &mut Browser) {
+    let talk = start_talk_with_stories(browser, "overview-key").await;
+    talk.wait_for_beat(0, 0).await;
+    browser.press_keys(">").await;
+    talk.wait_for_beat(1, 0).await;
+
+    browser.press_keys("o").await;
+    let marked = "document.querySelector('.overview [aria-current]')?.id ?? ''";
+    for window in [&talk.audience, &talk.presenter] {
+        talk.wait_in_frame(window, marked, |id| id == "s1").await;
+    }
+    browser.press_keys("o").await;
+    talk.wait_for_beat(1, 0).await;
+    talk.close_presenter().await;
+}
+
 /// Searching in the overview finds the captions and stories of slides with a picture.
 pub async fn overview_search_finds_captions_and_stories(browser: &mut Browser) {
     let talk = start_talk_with_stories(browser, "searched").await;
