@@ -706,8 +706,11 @@ pub(crate) fn erased_evidence_warning(program: &Program, claim: &Claim) -> Optio
     for (role, registers) in &reads.registers {
         let role = &program.roles[*role];
         // With a durable register or a rule for restarts, the author has decided what it forgets.
-        let is_decided = role.registers.iter().any(|it| it.durable)
-            || role.rules.iter().any(|it| it.trigger == Trigger::Restart);
+        let is_decided = role.registers.iter().any(|register| register.durable)
+            || role
+                .rules
+                .iter()
+                .any(|rule| rule.trigger == Trigger::Restart);
         for id in registers {
             if role.outside || is_decided {
                 return None;

@@ -279,7 +279,8 @@ impl ActorResolver<'_> {
         if let Some(head) = text.find(HEADS) {
             let is_shaft = |it: char| it == '-' || it == '=';
             let left = text[..head].trim_end_matches(is_shaft);
-            let right = text[head..].trim_start_matches(|it| is_shaft(it) || HEADS.contains(&it));
+            let right =
+                text[head..].trim_start_matches(|sign| is_shaft(sign) || HEADS.contains(&sign));
             let sign = &text[left.len()..text.len() - right.len()];
             let [left, right] = [left, right].map(|name| self.resolve_actors_at(name, span));
             return Some((left, sign, right));

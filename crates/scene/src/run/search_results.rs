@@ -306,8 +306,11 @@ fn explain_removed_branches(play: &Play, error: Diagnostic) -> Diagnostic {
             }
         });
     }
-    // An `else` is the greater surprise.
-    let Some((statement, label, has_else)) = removed.into_iter().min_by_key(|it| !it.2) else {
+    // An `if` with an `else` is the likelier cause, because the label removes both branches.
+    let likeliest = removed
+        .into_iter()
+        .min_by_key(|&(_, _, has_else)| !has_else);
+    let Some((statement, label, has_else)) = likeliest else {
         return error;
     };
 
