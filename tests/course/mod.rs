@@ -1,5 +1,6 @@
 //! Tests the built-in lessons, and the site that they make.
 
+mod arrows;
 mod baked_runs;
 pub mod exercise_answers;
 pub mod lessons;

@@ -1,6 +1,8 @@
 //! Tests which wires a still picture leaves out, and which have arrowheads.
 
 use crate::course::lessons::shared_content;
+use crate::pictures::colours::make_deck;
+use std::collections::BTreeSet;
 use support::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
 use synod::draw::storyboard::Storyboard;
 
@@ -80,4 +82,56 @@ fn a_story_refuses_a_label_on_a_channel() {
         messages.contains("only a still picture has labels"),
         "{messages}"
     );
+}
+
+#[test]
+fn two_messages_on_one_wire_are_both_drawn() {
+    let protocol = "role shop\n    sent = 0\n    action pay by hand\n        when sent = 0\n        \
+        sent = 1\n        send coin() to banks\n    action mark by hand\n        \
+        when sent = 1\n        sent = 2\n        send marker() to banks\n\
+        role bank\n    coins = 0  \"coins\"\n    on coin()\n        coins = 1\n    \
+        on marker()\n        coins = 0\n";
+    for (keys, courses) in [
+        (
+            r#"do = ["shop: pay", "shop: mark"], until = "0 s""#,
+            ["moves", "moves"],
+        ),
+        (
+            r#"do = ["shop: pay", "duplicate shop > bank"], until = "0 s""#,
+            ["moves", "moves"],
+        ),
+        (
+            r#"do = ["shop: pay", "duplicate shop > bank"], until = "rest""#,
+            ["arrived", "arrived"],
+        ),
+        (
+            r#"do = ["shop: pay", "duplicate shop > bank", "bank gets coin"], until = "0 s""#,
+            ["arrived", "moves"],
+        ),
+    ] {
+        let scene = format!(
+            "[scene.a]\nprotocol = \"p\"\ncast = {{ shop = 1, bank = 1 }}\ndrive = \"auto\"\n\
+             story = [{{ say = \"It pays.\", arrows = \"coin\", {keys} }}]\n"
+        );
+        let site = build_or_panic(&make_deck(protocol, &scene, ""));
+        let html = page_html(&site, "print.html");
+        let picture = html.rsplit("class=\"stage\"").next().expect("it has one");
+        let after = |text: &str| {
+            picture
+                .split(text)
+                .skip(1)
+                .filter_map(|it| it.split('"').next())
+                .collect::<Vec<_>>()
+        };
+        assert_eq!(after("data-course=\""), courses, "{keys}");
+        assert_eq!(picture.matches("class=\"capsule").count(), 2, "{keys}");
+
+        // Only those that follow each other share an arrow.
+        let heads: BTreeSet<_> = after("class=\"head\" d=\"").into_iter().collect();
+        assert_eq!(
+            heads.len(),
+            if courses[0] == "moves" { 1 } else { 2 },
+            "{keys}"
+        );
+    }
 }

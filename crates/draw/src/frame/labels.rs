@@ -320,7 +320,7 @@ impl Placer<'_> {
     }
 
     /// Returns what it costs that a label could be taken for that of another arrow. With a
-    /// protocol, a picture has too few kinds of message for that.
+    /// protocol, a picture has too few kinds of message for that, unless they share a wire.
     fn cost_of_ambiguity(
         &self,
         position: &WirePosition,
@@ -328,7 +328,7 @@ impl Placer<'_> {
         copies: &[usize],
         wires: &[Polyline],
     ) -> i32 {
-        if !self.picture.is_scripted() {
+        if !self.picture.is_scripted() && !self.shares_wire(copies[0]) {
             return 0;
         }
         let area = position.area;

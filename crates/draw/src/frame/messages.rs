@@ -8,7 +8,9 @@ use crate::frame::occupied::ItemKind;
 use crate::frame::placer::{Layer, Placer};
 use crate::geometry::Rect;
 use crate::geometry::polyline::{self, Polyline, point_at};
-use crate::parts::messages::{Pill, draw_token, draw_trail, token_size, with_style};
+use crate::parts::messages::{
+    Pill, draw_token, draw_trail, draw_trail_behind, token_size, with_style,
+};
 use scene::appearance::flight::{Flight, FlightStatus, Weight};
 use std::collections::BTreeMap;
 use svg::node::element::Group;
@@ -128,6 +130,7 @@ impl Placer<'_> {
                 let first = &flights[copies[0]];
                 let is_by_role = self.picture.shows_system() || first.is_channel();
                 are_copies(first, flight)
+                    && self.is_on_shared_wire(copies[0]) == self.is_on_shared_wire(index)
                     && first.is_channel() == flight.is_channel()
                     && (!is_by_role || roles(first) == roles(flight))
             });
@@ -137,6 +140,22 @@ impl Placer<'_> {
             }
         }
         groups
+    }
+
+    /// Returns whether a message is on its way beside another. Unless the label of its copy is in
+    /// such a place, too, it would be taken for a second one of that other kind.
+    fn is_on_shared_wire(&self, index: usize) -> bool {
+        !self.moment.flights[index].status.is_at_receiver() && self.shares_wire(index)
+    }
+
+    /// Returns whether another message with an arrow takes the same way.
+    pub(super) fn shares_wire(&self, index: usize) -> bool {
+        let flights = self.moment.flights;
+        let arrows = flights.iter().filter(|other| other.weight != Weight::Aside);
+        arrows
+            .filter(|other| other.has_same_way(&flights[index]))
+            .count()
+            > 1
     }
 
     /// Returns whether a message is a lost copy on an arc, for which the label of another copy
@@ -289,7 +308,13 @@ impl Placer<'_> {
             });
             let styled = quiet.as_ref().unwrap_or(flight);
             let style = |group| with_style(group, self.picture, self.drawing.looks(), styled);
-            let trail = draw_trail(&wires[index], percent, flight, &texts, self.font_size);
+            let has_arrow = |it: &Flight| it.status.is_on_its_way() && it.weight != Weight::Aside;
+            let is_ahead = |other: &Flight| other.has_same_way(flight) && has_arrow(other);
+            let trail = if has_arrow(flight) && flights[..index].iter().any(is_ahead) {
+                draw_trail_behind(&wires[index], percent, flight, &texts)
+            } else {
+                draw_trail(&wires[index], percent, flight, &texts, self.font_size)
+            };
             let ends = [flight.from, flight.to].map(|actor| self.picture.cast().actor_name(actor));
             trails = trails.add(style(trail).set("data-between", ends.join(", ")));
             if let Some(mark) = mark {

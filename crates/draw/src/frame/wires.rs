@@ -7,9 +7,11 @@ use crate::geometry::connection::{shift_left, smooth};
 use crate::geometry::polyline::{self, Polyline};
 use crate::geometry::{ORIGIN, Point, Rect, RelativeSize, Side};
 use crate::layout::Layout;
-use crate::number::Percent;
-use scene::appearance::flight::Flight;
+use crate::number::{Percent, count_to_i32};
+use scene::appearance::flight::{Flight, Weight};
 use scene::cast::Actor;
+use std::cmp::max_by_key;
+use std::collections::BTreeSet;
 
 /// How far an arrow keeps to the left of its wire if another leads back, in percent of the font
 /// size.
@@ -27,14 +29,29 @@ const LOOP_LENGTH_EM: i32 = 2;
 /// The room that its label is assumed to need, in percent of the font size.
 const LOOP_LABEL_PERCENT: RelativeSize = RelativeSize::new(Percent(400), Percent(100));
 
+/// One of the parallel arrows between two actors. The first lies on their route.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Lane {
+    /// That of the message with this index, which has arrived or is lost.
+    Ended(usize),
+    /// Shared by those that follow each other.
+    OnTheirWay,
+    /// Shared by those that have no labels.
+    Aside,
+}
+
 impl Placer<'_> {
     /// Reserves and returns the wire of each message.
     pub(super) fn place_wires(&mut self) -> Vec<Polyline> {
-        let flights = self.moment.flights;
-        let wires: Vec<Polyline> = flights.iter().map(|flight| self.wire(flight)).collect();
+        let indices = 0..self.moment.flights.len();
+        let wires: Vec<Polyline> = indices.map(|index| self.wire(index)).collect();
 
         let texts = self.occupied.list_bare_texts();
-        for wire in &wires {
+        for (index, wire) in wires.iter().enumerate() {
+            // Messages that share a wire are no reason for a label to keep off it.
+            if wires[..index].contains(wire) {
+                continue;
+            }
             for piece in polyline::interrupt(wire.clone(), &texts) {
                 self.occupied.add_line(piece);
             }
@@ -42,7 +59,8 @@ impl Placer<'_> {
         wires
     }
 
-    fn wire(&self, flight: &Flight) -> Polyline {
+    fn wire(&self, index: usize) -> Polyline {
+        let flight = &self.moment.flights[index];
         let Flight { from, to, .. } = *flight;
         if from == to {
             return smooth(route_loop(
@@ -53,24 +71,25 @@ impl Placer<'_> {
             ));
         }
 
-        let mut corners = self.layout.route(from, to);
+        let route = self.layout.route(from, to);
         let flights = self.moment.flights;
         let has_reply = flights
             .iter()
             .any(|other| other.from == to && other.to == from);
-        if has_reply {
-            let is_alone = corners.len() == 2 && flights.len() == 2;
-            let offset = if is_alone {
-                LONE_REPLY_OFFSET_PERCENT
-            } else {
-                REPLY_OFFSET_PERCENT
-            };
-            corners = shift_for_reply(
-                self.layout,
-                &corners,
-                [from, to],
-                self.percent_of_font(offset),
-            );
+        let is_alone = route.len() == 2 && flights.len() == 2;
+        let half_gap = self.percent_of_font(if is_alone {
+            LONE_REPLY_OFFSET_PERCENT
+        } else {
+            REPLY_OFFSET_PERCENT
+        });
+        let offset = half_gap * (i32::from(has_reply) + 2 * self.lane(index));
+        let mut corners = shift_for_reply(self.layout, &route, [from, to], offset);
+        if !has_reply && route.len() > 2 {
+            // Either side is free, and an arc has more room on its outside.
+            let backwards: Polyline = route.iter().rev().copied().collect();
+            let mut right = shift_for_reply(self.layout, &backwards, [to, from], offset);
+            right.reverse();
+            corners = max_by_key(corners, right, |corners| polyline::length(corners));
         }
 
         let line = smooth(corners);
@@ -80,6 +99,28 @@ impl Placer<'_> {
             }
             _ => line,
         }
+    }
+
+    /// Returns how many arrows run between a message and its route. On the solid arrow of another,
+    /// one that is on its way would seem to have arrived, too.
+    fn lane(&self, index: usize) -> i32 {
+        let flights = self.moment.flights;
+        // In a game, all messages wait in line.
+        if !self.picture.traffic().queued_labels.is_empty() {
+            return 0;
+        }
+
+        let rank = |index: usize| match &flights[index] {
+            flight if flight.weight == Weight::Aside => Lane::Aside,
+            flight if flight.status.is_on_its_way() => Lane::OnTheirWay,
+            // Without a protocol, those that have ended share one label.
+            _ if self.picture.is_scripted() => Lane::Ended(0),
+            _ => Lane::Ended(index),
+        };
+        let on_route =
+            (0..flights.len()).filter(|&other| flights[other].has_same_way(&flights[index]));
+        let lanes: BTreeSet<Lane> = on_route.map(rank).collect();
+        count_to_i32(lanes.range(..rank(index)).count())
     }
 }
 

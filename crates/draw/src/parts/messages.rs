@@ -83,7 +83,7 @@ pub(crate) fn draw_trail(
     }
 
     let shaft = percent_before_end(wire, SHAFT_INSET).max(SHAFT_PERCENT_MIN);
-    if matches!(flight.status, FlightStatus::InFlight | FlightStatus::Held) {
+    if flight.status.is_on_its_way() {
         group = group.add(path("ahead", shaft));
     }
     group = group.add(path("behind", percent.min(shaft)));
@@ -91,6 +91,19 @@ pub(crate) fn draw_trail(
         group = group.add(draw_arrowhead(wire, font_size));
     }
     group
+}
+
+/// Draws only the way that a message has come, on the arrow of another that is ahead of it.
+pub(crate) fn draw_trail_behind(
+    wire: &[Point],
+    percent: i32,
+    flight: &Flight,
+    texts: &[Rect],
+) -> Group {
+    Group::new()
+        .set("class", "trail")
+        .set("data-course", flight.status.name())
+        .add(draw_wire_up_to(wire, percent, texts).set("class", "behind"))
 }
 
 /// Returns the size of a token.

@@ -100,6 +100,11 @@ impl FlightStatus {
         matches!(self, FlightStatus::Arrived | FlightStatus::Waiting)
     }
 
+    /// Returns whether the message may still arrive.
+    pub fn is_on_its_way(self) -> bool {
+        matches!(self, FlightStatus::InFlight | FlightStatus::Held)
+    }
+
     /// Returns the status of a message that has not arrived.
     pub(crate) fn on_its_way(envelope: &Envelope) -> FlightStatus {
         if envelope.is_held {

@@ -159,14 +159,14 @@ impl<'a> ArrowPattern<'a> {
     }
 
     /// Returns the messages that match in the last of these beats that has any. Between two actors,
-    /// that is only the latest, because they share a route.
+    /// that is the latest of each kind; `picture/frames/same_wire.rs` adds the others that matter.
     fn latest_matches(&self, beats: &[Vec<Arrow>]) -> Vec<Arrow> {
         for arrows in beats.iter().rev() {
             let mut by_route = BTreeMap::new();
             for arrow in arrows {
                 let (envelope, _) = arrow;
                 if self.matches(envelope) {
-                    by_route.insert((envelope.from, envelope.to), arrow);
+                    by_route.insert((envelope.from, envelope.to, envelope.message.name), arrow);
                 }
             }
             if !by_route.is_empty() {

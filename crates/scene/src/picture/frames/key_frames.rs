@@ -42,6 +42,7 @@ use crate::picture::frames::outlines::keep_for_sentence;
 use crate::picture::frames::overlay::{Overlay, OverlayFinder};
 use crate::picture::frames::reason::{find_reason, may_need_reason};
 use crate::picture::frames::resting::{BeatEnd, RestingMessage};
+use crate::picture::frames::same_wire::complete_wires;
 use crate::play::Play;
 use crate::{Picture, ValueForm, View};
 use protocol::format::replace_none_with_dash;
@@ -338,12 +339,14 @@ fn choose_flights(beat_end: BeatEnd<'_>, index: usize) -> Vec<Flight> {
     }
 
     let messages = match picture.options().arrows.get(&index) {
-        Some(chosen) => chosen
-            .iter()
-            .map(|(envelope, status)| RestingMessage::new(envelope, *status))
-            .collect(),
+        Some(arrows) => {
+            let listed = arrows
+                .iter()
+                .map(|(envelope, status)| RestingMessage::new(envelope, *status));
+            complete_wires(beat_end, listed.collect())
+        }
         None if play.is_scripted() => beat_end.list_all_messages(),
-        None => beat_end.choose_messages(),
+        None => complete_wires(beat_end, beat_end.choose_messages()),
     };
     let mut flights = messages_to_flights(picture, play, messages);
     if play.is_scripted() {

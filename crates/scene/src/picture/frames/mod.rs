@@ -15,3 +15,4 @@ pub mod own_run;
 pub mod poster;
 pub mod reason;
 mod resting;
+mod same_wire;
