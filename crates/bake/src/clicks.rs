@@ -12,7 +12,7 @@ use simulation::timeline::{Click, ClickAction, Event, Until, activity_on_click, 
 use simulation::world::{Activity, Step, World};
 
 /// What a reader can let an actor do.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Choices {
     pub all: Vec<Activity>,
     /// The one that a click performs. Without one, a click has to open a menu.
@@ -20,7 +20,7 @@ pub(crate) struct Choices {
 }
 
 /// A click that a reader can make.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Offer {
     /// The time from which the actor can act. That is later than the click if it has to wait for a
     /// message that is on its way.

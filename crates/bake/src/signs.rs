@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 const SIGNS_MAX: usize = 2;
 
 /// What the picture invites the reader to click.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Signs {
     /// The actors with a ring, and what a click on each does.
     pub offers: BTreeMap<ActorId, Offer>,
@@ -30,6 +30,8 @@ pub(crate) struct Signs {
     pub optional: Vec<ActorId>,
     /// Whether somebody could act, but has no ring because the scene is guided.
     pub has_barred: bool,
+    /// Whether somebody has no ring yet, because their click would have to wait too long.
+    pub has_postponed: bool,
 }
 
 impl Signs {
@@ -114,6 +116,16 @@ impl Signs {
             }
         }
         Ok(signs)
+    }
+
+    /// Leaves a ring only to the actors whose click would take effect soon. The replayer plays all
+    /// that comes before a click at the usual pace, which may take many seconds.
+    pub fn postpone_unless(&mut self, is_soon: impl Fn(&Offer) -> bool) {
+        self.has_postponed = !self.offers.values().all(&is_soon);
+        self.offers.retain(|_, offer| is_soon(offer));
+        self.optional
+            .retain(|actor| self.offers.contains_key(actor));
+        self.lead = self.lead.filter(|actor| self.offers.contains_key(actor));
     }
 
     /// Returns the actors with a ▶.

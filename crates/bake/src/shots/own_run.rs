@@ -20,8 +20,9 @@ use scene::picture::frames::own_run::{OwnMoment, build_own_frame};
 use scene::play::Play;
 use scene::play::link::compute_check;
 use scene::run::conclusion::find_conclusion;
-use simulation::timeline::{Event, TRAVEL_MS, is_timed_action};
-use simulation::world::{EnvelopeId, World};
+use simulation::timeline::{Event, TRAVEL_MS, Timeline, is_timed_action};
+use simulation::world::{EnvelopeId, Step, World};
+use std::collections::BTreeSet;
 
 /// How long a changed value or a lost message stays highlighted, in milliseconds.
 const FRESH_MS: u32 = 700;
@@ -104,7 +105,7 @@ impl Camera<'_> {
             shots,
             steps: list_steps(self.play, &sentences, start_ms, end_ms),
             awaits: awaited.filter(|_| !has_ending).map(|actor| actor.0),
-            ends_like_story: has_ending && ends_like_story(self.play, &recording.timeline.world),
+            ends_like_story: has_ending && ends_like_story(self.play, &recording.timeline),
         }
     }
 
@@ -155,6 +156,12 @@ impl Camera<'_> {
         let has_exit = |actor: &ActorId| node.exits.iter().any(|exit| exit.actor == *actor);
         signs.offers.retain(|actor, _| has_exit(actor));
         signs.lead = signs.lead.filter(has_exit);
+
+        // A click may wait for a message, if its arrival is the very next thing that happens.
+        let n_past = node.recording.n_events_at(time_ms);
+        if let Some(next) = node.recording.events().get(n_past) {
+            signs.postpone_unless(|offer| offer.ready_ms <= next.time_ms);
+        }
         signs
     }
 
@@ -282,7 +289,8 @@ impl Camera<'_> {
             sentence: Some(self.lines.add_sentence(&sentence.text, world)),
             note: sentence.note.clone().or(hint),
             is_ending,
-            follows_caption: !is_ending && (!has_ending || !signs.offers.is_empty()),
+            follows_caption: !is_ending
+                && (!has_ending || !signs.offers.is_empty() || signs.has_postponed),
             events: Vec::from_iter(subject),
             rule,
         }
@@ -402,12 +410,20 @@ fn list_steps(play: &Play, sentences: &[Sentence], start_ms: u32, end_ms: u32) -
     steps
 }
 
-/// Whether a run that ends in this world has the same result as the story.
-fn ends_like_story(play: &Play, world: &World) -> bool {
-    let end_of_story = &play.story().run.world;
-    let [own, told] = [world, end_of_story].map(|world| {
+/// Whether a run has the same result as the story, by the same rules and faults.
+fn ends_like_story(play: &Play, run: &Timeline) -> bool {
+    let story = &play.story().run;
+    let [own, told] = [run, story].map(|Timeline { world, events, .. }| {
+        let (mut rules, mut faults) = (BTreeSet::new(), BTreeSet::new());
+        for Event { step, outcome, .. } in events {
+            if let Step::ActorFault(fault, actor) = *step {
+                faults.insert((fault, actor));
+            } else if let Some(rule) = outcome.rule {
+                rules.insert((play.cluster().role_of(outcome.actor), rule));
+            }
+        }
         let conclusion = find_conclusion(play, world).filter(|conclusion| conclusion.is_final);
-        conclusion.map(|conclusion| conclusion.index)
+        (conclusion.map(|conclusion| conclusion.index), rules, faults)
     });
-    own == told && (own.is_some() || has_same_values(world, end_of_story))
+    own == told && (own.0.is_some() || has_same_values(&run.world, &story.world))
 }

@@ -154,7 +154,7 @@ impl Camera<'_> {
         let mut shots = Vec::new();
         for time_ms in times {
             let is_settled = time_ms >= settled_ms;
-            let view = self.describe_view_of_beat(beat, time_ms, is_settled);
+            let view = self.describe_view_of_beat(beat, time_ms, settled_ms);
             let traffic = if is_settled {
                 self.traffic.add_nothing()
             } else {
@@ -174,8 +174,13 @@ impl Camera<'_> {
         &mut self,
         beat: &FilmedBeat<'_>,
         time_ms: u32,
-        is_settled: bool,
+        settled_ms: u32,
     ) -> View {
+        let is_settled = time_ms >= settled_ms;
+        // A click takes effect at the end of the beat.
+        let mut signs = beat.node.signs[beat.index].clone();
+        signs.postpone_unless(|_| settled_ms <= time_ms + TRAVEL_MS);
+
         let play = self.play;
         let recording = &beat.node.recording;
         let world = recording.world_at(time_ms);
@@ -185,7 +190,7 @@ impl Camera<'_> {
             snapshot: &self.picture.snapshot(play, world, time_ms),
             since: recording.world_at(beat.since_ms),
             blame: key_frame.overlay.blame.as_ref().filter(|_| is_settled),
-            signs: &beat.node.signs[beat.index],
+            signs: &signs,
         });
 
         let frame = beat.index + 1;
