@@ -14,7 +14,8 @@ use tempfile::TempDir;
 #[test]
 #[cfg_attr(not(feature = "tools"), ignore = "needs Node.js: tests/run")]
 fn links_of_baked_runs_give_the_simulator_the_same_values_and_endings() {
-    let n_runs = compare_runs(shipped_output_dir(false), simulated_output_dir(false));
+    let (baked, simulated) = (shipped_output_dir(false), simulated_output_dir(false));
+    let n_runs = compare_runs(baked, simulated, &["--waits"]);
     assert!(n_runs > 200, "{n_runs}");
 }
 
@@ -57,12 +58,13 @@ fn bake_and_compare(folder: &Path) -> usize {
         let built = run_synod(folder, &["build", "-q", "--out", out]);
         assert!(built.status.success(), "{built:?}");
     }
-    compare_runs(&folder.join("baked"), &folder.join("simulated"))
+    compare_runs(&folder.join("baked"), &folder.join("simulated"), &[])
 }
 
-fn compare_runs(baked: &Path, simulated: &Path) -> usize {
+fn compare_runs(baked: &Path, simulated: &Path, options: &[&str]) -> usize {
     let output = Command::new("node")
         .arg(repository_root().join("tests/player/baked.mjs"))
+        .args(options)
         .env("SYNOD_BAKED", baked)
         .env("SYNOD_DIST", simulated)
         .output()

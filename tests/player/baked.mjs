@@ -1,7 +1,8 @@
 /**
  * Gives the link of every baked run to the simulator, and compares what the two show. `SYNOD_BAKED`
  * is the folder of a deck with the key `bake`, and `SYNOD_DIST` that of the same deck without it.
- * Prints the number of runs.
+ * Prints the number of runs. With `--waits`, it also checks how long clicks wait, which can be
+ * several seconds in scenes with many sentences in quick succession.
  */
 import { readPage, readScene, startRun } from "./paxos/deck.mjs";
 import assert from "node:assert/strict";
@@ -9,6 +10,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { raw } from "../../web/player/simulation/evaluate.js";
 import { fromFragment, isAsLinked } from "../../web/player/simulation/link.js";
 import { decodeFilm } from "../../web/replay/film.js";
+import { Run } from "../../web/replay/run.js";
 
 const ENTITIES = { "&lt;": "<", "&gt;": ">", "&quot;": '"', "&#39;": "'", "&amp;": "&" };
 const toText = (html) => html.replace(/<.*?>/g, "").replace(/&[#\w]+;/g, (name) => ENTITIES[name]);
@@ -71,6 +73,22 @@ function checkSigns(baked) {
   }
 }
 
+/** The longest wait: a message's whole way, and then a glance at the sentence about its arrival. */
+const WAIT_MS_MAX = 2000;
+
+/** A click on a ring takes effect soon, even if it comes as early as the ring does. */
+function checkWaits(film, baked) {
+  for (const { at, view } of baked.shots.filter((shot) => shot.run === baked)) {
+    for (const actor of view.signs.ready) {
+      const run = new Run(film, () => {});
+      run.load(baked, at);
+      run.click(actor);
+      for (let ms = 0; ms < WAIT_MS_MAX && run.hasPendingClick(); ms += 10) run.tick(10);
+      assert.ok(!run.hasPendingClick(), `a click on actor ${actor} at ${at} takes effect soon`);
+    }
+  }
+}
+
 let nRuns = 0;
 const names = readdirSync(process.env.SYNOD_BAKED);
 for (const page of names.filter((name) => /^(\d+|index)\.html$/.test(name))) {
@@ -81,6 +99,7 @@ for (const page of names.filter((name) => /^(\d+|index)\.html$/.test(name))) {
   for (const baked of slide?.film.runs ?? []) {
     try {
       checkSigns(baked);
+      if (process.argv.includes("--waits")) checkWaits(slide.film, baked);
       compareRun(readScene(page), slide, baked);
     } catch (error) {
       console.error(`${page}#run=${baked.link}/${baked.end}: ${error.message}`);

@@ -9,6 +9,7 @@ import { DO, KEYS } from "../reader/actions.js";
 import { find, make } from "../make.js";
 import { panel } from "../reader/panels.js";
 import { say } from "../reader/say.js";
+import { toggleTab } from "../reader/tabs.js";
 import { tellTalk } from "../reader/talk.js";
 
 /**
@@ -41,9 +42,9 @@ function offerLink(page, hash, start) {
  * Registers the commands with the page.
  * @param {PageRun} run
  * @param {RunLinks} links
- * @param {{ canReset: boolean, isRuleOpen: () => boolean, diagramAction?: string }} page
+ * @param {{ canReset: boolean, isRuleOpen: () => boolean }} page
  */
-export function startCommands(run, links, { canReset, isRuleOpen, diagramAction = "lanes" }) {
+export function startCommands(run, links, { canReset, isRuleOpen }) {
   Object.assign(DO, {
     reset() {
       if (!canReset) return say(word("nothing_to_reset"));
@@ -57,6 +58,8 @@ export function startCommands(run, links, { canReset, isRuleOpen, diagramAction 
     seed: () => run.again(),
     story: () => run.tell(),
     speed: () => run.faster(),
+    toggleSteps: () => toggleTab("steps"),
+    diagram: () => toggleTab("lanes"),
     link() {
       const hash = links.current();
       const words = word("address_links");
@@ -84,8 +87,8 @@ export function startCommands(run, links, { canReset, isRuleOpen, diagramAction 
     -1,
     0,
     ["play", "P D", word("key_play")],
-    ["steps", "E", word("story")],
-    [diagramAction, "L", word("same_as_diagram")],
+    ["toggleSteps", "E", word("story")],
+    ["diagram", "L", word("same_as_diagram")],
     ["rule", "C", word("key_rule")],
     ["knows", "K", word("key_knows")],
     ["undo", "Z", word("key_undo")],

@@ -29,6 +29,7 @@ export function knowerOf(scene, draw) {
   };
   choice.onchange = () => show(choice.selectedIndex);
   DO.knows = () => show((chosen + 1) % (offered.length + 1));
+  DO.closeView = () => chosen && show(0);
 
   HEAR.view = (view) => {
     if (!choice[view] || chosen === view) return;

@@ -118,6 +118,7 @@ export function presenterOf(token, show, newToken, takeInk) {
     if (!isHome(event) || !token || data?.talk !== token) return;
     if (data.ink) takeInk(data.ink);
     if (data.scroll) tellSlide({ scroll: data.scroll });
+    if (typeof data.notice === "string") tellSlide({ notice: data.notice });
     if (!data.shown) return;
     audience = source || audience;
     heard = performance.now();

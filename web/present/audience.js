@@ -101,6 +101,8 @@ export function startAudience(hash) {
     },
     ink: ink.share,
     scrolled: ({ scroll }) => send({ scroll }),
+    // Notices are for the speaker, who may have only this window.
+    notice: ({ sentence }) => (isTalk() ? send : tellSlide)({ notice: sentence }),
     tool: ({ tool }) => change({ tool }),
     pointer: () => change({ tool: shown.tool === "pointer" ? "" : "pointer" }),
     pen: () => change({ tool: shown.tool === "pen" ? "" : "pen" }),

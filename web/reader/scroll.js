@@ -11,8 +11,9 @@ const SLACK = 3;
 /** How long a box may keep moving after the wheel or the finger, in milliseconds. */
 const GLIDE_MS = 500;
 
-/** The page, the text below a picture, and the caption that stays during a run. */
-const boxes = () => [document.scrollingElement, find(".said"), find(".said > .instruction")];
+/** The page, the text below a picture, the caption that stays during a run, and the summary. */
+const boxes = () =>
+  [document.scrollingElement, find(".said"), find(".said > .instruction"), find("#more.summary")];
 
 /** @param {Element} box */
 const rangeOf = (box) => box.scrollHeight - box.clientHeight;

@@ -3,7 +3,7 @@ import { find, findAll } from "../make.js";
 import { cancelLeaving } from "../pressed.js";
 import { root } from "../root.js";
 import { word } from "../words.js";
-import { DO } from "./actions.js";
+import { DO, KEYS } from "./actions.js";
 import { endsOf, states } from "./deck.js";
 import { startEmbedded } from "./embed.js";
 import { follow, jumpTo, skip, watchLinks, watchSwipes, watchWays } from "./go.js";
@@ -12,7 +12,7 @@ import { askWhere, help } from "./panels.js";
 import { preparePaper } from "./paper.js";
 import { recordVisit } from "./progress.js";
 import { watchMouse } from "./quiet.js";
-import { say } from "./say.js";
+import { say, showNotice } from "./say.js";
 import { dropCurtain, liftCurtain, nameTheme, switchTheme, toggleFullscreen } from "./screen.js";
 import { startStaying } from "./stay.js";
 import { HEAR, hereName, hereNumber, inTalk, listenToTalk, present } from "./talk.js";
@@ -74,7 +74,11 @@ export function start() {
   nameTheme();
   preparePaper();
   if (hereNumber() >= 0) recordVisit(hereName(), hereNumber() === endsOf(states()).last);
-  if (find("body.overview")) HEAR.run = markInOverview;
+  if (find("body.overview")) {
+    HEAR.run = markInOverview;
+    for (const row of KEYS) if (row[0] === "overview") row[1] += " Escape";
+  }
+  HEAR.notice = showNotice;
   listenToTalk();
   watchTextBox(find(".pictured .said"));
 

@@ -1,7 +1,9 @@
 /** Makes the *More* of the last slide the last step of the deck. */
 import { find } from "../make.js";
 import { word } from "../words.js";
-import { drawForward, SUMMARY } from "./go.js";
+import { DO } from "./actions.js";
+import { drawForward, LEAVING, SUMMARY } from "./go.js";
+import { inTalk, shareScrolling, tellTalk } from "./talk.js";
 
 /** How far one press scrolls, as a part of the visible height. */
 const PAGE = 0.85;
@@ -26,19 +28,28 @@ export function startSummary(open, close) {
     isOpen && summary.scrollTop + summary.clientHeight < summary.scrollHeight - 2;
   summary.addEventListener("scroll", drawForward);
 
-  SUMMARY.label = () => (isDue() ? word("summary") : hasMore() ? word("continue_run") : "");
-  SUMMARY.next = () => {
-    if (hasMore()) {
-      summary.scrollTop += PAGE * summary.clientHeight;
-      return true;
-    }
-    if (!isDue()) return false;
+  DO.summary = () => {
+    if (summary.matches(".reached")) return;
     isReached = true;
     // Only now may it take the whole slide. A reader who merely explores still needs the picture.
     summary.classList.add("reached");
     open();
     // In a narrow window, the panel is below the slide.
     summary.parentElement.scrollIntoView();
+  };
+  // The window of a talk would otherwise open it again on the next visit to this slide.
+  LEAVING.push(() => inTalk && summary.matches(".reached") && close());
+
+  SUMMARY.label = () => (isDue() ? word("summary") : hasMore() ? word("continue_run") : "");
+  SUMMARY.next = () => {
+    if (hasMore()) {
+      summary.scrollTop += PAGE * summary.clientHeight;
+      shareScrolling();
+      return true;
+    }
+    if (!isDue()) return false;
+    DO.summary();
+    tellTalk({ tab: "summary" });
     find("h2", summary).focus({ preventScroll: true });
     return true;
   };

@@ -37,6 +37,9 @@ export function chosen() {
   return tab === CLOSED || names().includes(tab) ? tab : defaultTab();
 }
 
+/** Shows a tab, or closes the panel if it already does. @param {string} name */
+export const toggleTab = (name) => DO[chosen() === name ? "closePanel" : name]?.();
+
 /**
  * Scrolls a part of a panel into view, without scrolling anything else.
  * @type {(panel: Element, part: Element) => void}
@@ -100,7 +103,8 @@ function followLinksToMore(panel) {
 }
 
 /**
- * Lets the button and Escape close the panel, and Escape the rule view, too.
+ * Lets the button and Escape close the panel. Escape then closes the rule view, and at last the
+ * view of one actor.
  * @param {() => void} closePanel
  */
 function listenForClosing(closePanel) {
@@ -113,6 +117,7 @@ function listenForClosing(closePanel) {
     if (key !== "Escape" || isForOther) return;
     if (chosen() !== CLOSED) DO.closePanel();
     else if (showsRule()) DO.rule();
+    else DO.closeView?.();
   }, true);
 
   // The panel stays open for the next slide and for a rebuild, but not for the next visit.
@@ -152,7 +157,7 @@ export function startTabs(draw, startSummary) {
   let latest = chosen() === CLOSED ? defaultTab() : chosen();
   const tabs = findAll("[role=tab]", list);
   const panels = tabs.map(panelOf);
-  const drawSummary = startSummary?.(() => choose("more"), () => DO.closePanel());
+  const drawSummary = startSummary?.(() => show("more"), () => DO.closePanel());
 
   const mark = () => {
     const name = chosen();
@@ -191,6 +196,7 @@ export function startTabs(draw, startSummary) {
     if (chosen() !== CLOSED && isBelow) panel.scrollIntoView();
   };
   HEAR.tab = (name) => {
+    if (name === "summary") return DO.summary?.();
     const current = root.dataset.tab === CLOSED ? closedAs : root.dataset.tab;
     if (name !== current && [CLOSED, RULE, NO_RULE, ...names()].includes(name)) show(name);
   };

@@ -24,7 +24,7 @@ import { followLinks, share } from "../player/links.js";
 import { DO } from "../reader/actions.js";
 import { pressKept } from "../reader/keys.js";
 import { start } from "../reader/start.js";
-import { startTabs } from "../reader/tabs.js";
+import { chosen, startTabs, toggleTab } from "../reader/tabs.js";
 import { decodeFilm } from "./film.js";
 import { linksOf } from "./links.js";
 import { Page } from "./page.js";
@@ -54,12 +54,12 @@ function startReplayer() {
   // The view of one actor and the diagram of the reader's own run need the simulator. The diagram's
   // tab only offers it, because the arrow keys pass that tab on their way to others.
   const simulate = (/** @type {number} */ view) =>
-    openInSimulator({ run: links.current(), speed: run.speed, view });
+    run.afterClick(() => openInSimulator({ run: links.current(), speed: run.speed, view }));
   DO.simulate = () => simulate(0);
   DO.knows = () => simulate(1);
   DO.diagram = () => {
-    DO.lanes();
-    if (run.isOwn()) DO.simulate();
+    toggleTab("lanes");
+    if (chosen() === "lanes" && run.isOwn()) DO.simulate();
   };
 }
 

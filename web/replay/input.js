@@ -12,18 +12,14 @@ import { say } from "../reader/say.js";
 export function listenToPicture(film, run, figures) {
   listenForPresses(find("svg.stage"), (target, nClicks) => {
     const id = figures.findIndex((figure) => figure.contains(target));
-    if (id < 0) return;
+    if (id < 0 || id === run.motion?.exit?.actor) return;
 
-    // The second half of a double click needs no notice that the actor has already acted.
-    const { ready, notices } = run.shot().view.signs;
-    if (nClicks < 2) say(film.notices[notices][id]);
-    if (ready.includes(id)) run.click(id);
+    // What this click can do depends on the one before it, which may still be pending.
+    run.afterClick(() => {
+      // The second half of a double click needs no notice that the actor has already acted.
+      const { ready, notices } = run.shot().view.signs;
+      if (nClicks < 2) say(film.notices[notices][id]);
+      if (ready.includes(id)) run.click(id);
+    });
   });
-
-  // Whatever the reader does next comes after their click, even if that is still pending. The
-  // second half of a double click is nothing new.
-  const settle = (/** @type {Event} */ event) => {
-    if (!(event instanceof MouseEvent && event.detail > 1)) run.settle();
-  };
-  for (const type of ["click", "keydown", "input"]) addEventListener(type, settle, true);
 }

@@ -24,6 +24,8 @@ export class Navigation {
   /** The step that Next leads to. */
   upcoming() {
     const run = this.#run;
+    const clicked = this.#film.runs[run.motion?.exit?.run ?? -1];
+    if (clicked && (this.skips() || !run.motion?.exit?.beats)) return clicked.steps.at(-1);
     // Without a story, Next does not start actors that act by themselves.
     if (!run.isOwn() && !this.#film.story) return undefined;
     return run.steps.slice(run.position()).at(this.skips() ? -1 : 0);
@@ -34,10 +36,17 @@ export class Navigation {
     return this.#run.isOwn() && this.#run.plays;
   }
 
-  /** Plays the next step, or jumps to the outcome if the reader's own run is playing. */
+  /**
+   * Plays the next step, or jumps to the outcome if the reader's own run is playing. A pending
+   * click is part of that outcome, and in a story it is the next step.
+   */
   next() {
+    const run = this.#run;
     const step = this.upcoming();
-    if (step && this.skips()) this.#run.stopAt(Infinity);
+    if (step && this.skips()) {
+      while (run.hasPendingClick()) run.settle();
+      run.stopAt(Infinity);
+    } else if (run.hasPendingClick()) run.settle();
     else if (step) this.#playStep(step);
     return !!step;
   }

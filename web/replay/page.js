@@ -62,7 +62,6 @@ export class Page {
     startCommands(run, links, {
       canReset: this.#runButtons.canReset,
       isRuleOpen: () => this.#isRuleOpen(),
-      diagramAction: "diagram",
     });
     pauseOffScreen(run);
   }

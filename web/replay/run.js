@@ -23,6 +23,7 @@
  * @property {FilmStep} [step] the step, if only one is played
  * @property {FilmExit} [exit] the click that takes effect at its end
  * @property {Hurry} [hurry] how the run gets to that click, once nothing else happens before it
+ * @property {(() => void)[]} [queue] what the reader has asked for since that click
  *
  * @typedef {object} Hurry
  * @property {Shot} clicked the shot during which the reader has clicked
@@ -175,7 +176,7 @@ export class Run {
     const until = motion.step?.end ?? Math.min(motion.until ?? end, end);
 
     this.isPaused = false;
-    this.motion = this.now < until ? { ...motion, until } : undefined;
+    this.motion = this.now < until || motion.exit ? { ...motion, until } : undefined;
     this.notify(isNews);
   }
 
@@ -186,6 +187,7 @@ export class Run {
 
   /** Plays or pauses. At the end, it starts over. */
   toggle() {
+    if (this.hasPendingClick()) return this.afterClick(() => this.toggle());
     if (this.plays) {
       this.load(this.baked, this.now);
       this.isPaused = true;
@@ -201,7 +203,6 @@ export class Run {
 
   /** Pauses. The returned function goes on, unless the reader has moved to another moment. */
   wait() {
-    this.settle();
     const { motion, now } = this;
     if (motion) this.stopAt();
     return () => motion && this.now === now && this.start(motion);
@@ -236,16 +237,26 @@ export class Run {
       if (this.now >= until && !hurry) this.motion = undefined;
     }
     // The other window of a talk plays a story one beat at a time, so it must hear about each.
-    const isNewBeat = this.beat() > position;
-    if (shot !== this.shot() || !this.motion) this.notify(isNewBeat);
+    // It must also keep up with the way to a click, or it would jump past the events on it.
+    const isNews = this.beat() > position || !!hurry;
+    if (shot !== this.shot() || !this.motion) this.notify(isNews);
   }
 
   // Clicking
 
+  hasPendingClick() {
+    return !!this.motion?.exit;
+  }
+
+  /** Does something at once, or after a pending click has taken effect. @param {() => void} does */
+  afterClick(does) {
+    if (this.motion?.queue) this.motion.queue.push(does);
+    else does();
+  }
+
   /** Lets an actor act, at the next moment at which that is baked. @param {number} actor */
   click(actor) {
-    if (this.motion?.exit?.actor === actor) return;
-    this.settle();
+    if (this.hasPendingClick()) return;
     const { run } = this.shot();
     const exit = exitAt(run, actor, this.now);
     if (!exit) return;
@@ -256,19 +267,18 @@ export class Run {
 
     this.load(run, this.now);
     const until = Math.min(exit.at - 1, run.end);
-    this.motion = { until, exit, hurry: this.#planHurry(until) };
-    if (this.now < until) this.notify(false);
+    this.motion = { until, exit, hurry: this.#planHurry(until), queue: [] };
+    if (this.now < until) this.notify();
     else this.settle();
   }
 
   /**
-   * Events before a click play at the usual pace, so only the rest of the way is hurried. In a
-   * story that is the whole way, because the beat's sentence has already told its events.
+   * Events before a click play at the usual pace, so only the rest of the way is hurried.
    * @type {(until: number) => Hurry}
    */
   #planHurry(until) {
     const clicked = this.shot();
-    const last = this.baked.kind === "story" ? clicked : shotAt(this.baked, until);
+    const last = shotAt(this.baked, until);
     const isNews = last.line.sentence !== clicked.line.sentence;
     const realMs = isNews ? HURRY_AFTER_NEWS_MS : HURRY_MS;
     // A way that takes less time at the usual pace is only drawn out for a new sentence.
@@ -284,15 +294,18 @@ export class Run {
 
   /** Lets a pending click take effect at once. */
   settle() {
-    const { exit, until = 0 } = this.motion ?? {};
+    const { exit, until = 0, queue = [] } = this.motion ?? {};
     if (!exit) return;
 
     // A reader who already knows the story gets a run of their own instead, with other delays.
     const own = this.#film.runs[exit.run ?? -1];
     this.now = until;
-    if (exit.beats && !(own && this.isStorySeen)) return this.navigation.playBeats(exit.beats);
-    this.load(own, own.start);
-    this.start();
+    if (exit.beats && !(own && this.isStorySeen)) this.navigation.playBeats(exit.beats);
+    else {
+      this.load(own, own.start);
+      this.start();
+    }
+    for (const does of queue) this.afterClick(does);
   }
 
   // Replacing the run with another
@@ -306,7 +319,8 @@ export class Run {
   /** Takes back the last click. */
   undo() {
     const { parent, start } = this.baked;
-    if (!this.isOwn()) this.navigation.back();
+    if (this.hasPendingClick()) this.stopAt();
+    else if (!this.isOwn()) this.navigation.back();
     else if (parent?.kind === "own") this.stopAt(Math.min(this.now, start - 1), parent);
     else this.navigation.rejoin(this.navigation.beatsBeforeBranch());
   }

@@ -128,6 +128,8 @@ pub async fn click_branches_at_the_next_baked_moment(browser: &mut Browser) {
         click_actor(browser, "client 1").await;
         browser.advance_clock(200).await;
         click_actor(browser, "client 2").await;
+        // A key does not cut the wait short.
+        browser.press_keys("q").await;
         assert_eq!(
             browser.eval(&format!("{second}.matches('.pressed')")).await,
             true
@@ -224,6 +226,8 @@ pub async fn rest_is_one_click_away(browser: &mut Browser) {
     browser.press_keys("l").await;
     let is_shown = "document.querySelector('svg.lanes').getBoundingClientRect().height > 0";
     assert_eq!(browser.eval(is_shown).await, true);
+    browser.press_keys("l").await;
+    assert_eq!(browser.eval(is_shown).await, false);
 }
 
 /// Links to runs that are not baked show the same events as ever, from disk and from a host.

@@ -17,6 +17,7 @@ in_engine! { chromium, CHROMIUM:
     windows::single_file_deck_plays,
     windows::unpacked_archive_plays_offline,
     windows::full_screen_holds_a_wake_lock,
+    windows::talk_ends_with_the_summary,
     windows::overview_key_leads_back_to_the_slide,
     windows::overview_search_finds_captions_and_stories,
     windows::presenter_window_works_without_an_audience,

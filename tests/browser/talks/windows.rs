@@ -256,6 +256,8 @@ pub async fn talk_forwards_as_a_whole(browser: &mut Browser) {
         }
         talk.reload(&talk.presenter).await;
         talk.wait_until_both_show("5|3|1|").await;
+        talk.press_key(asking, "Escape").await;
+        talk.wait_until_both_show("5|3|0|").await;
 
         talk.switch_to(&talk.presenter).await;
         browser
@@ -810,20 +812,43 @@ pub async fn full_screen_holds_a_wake_lock(browser: &mut Browser) {
     browser.press_keys("f").await;
 }
 
-/// The key that opens the overview also leads back to the slide, in both windows.
+/// The key that opens the overview also leads back to the slide, in both windows. So does Escape.
 pub async fn overview_key_leads_back_to_the_slide(browser: &mut Browser) {
     let talk = start_talk_with_stories(browser, "overview-key").await;
     talk.wait_for_beat(0, 0).await;
     browser.press_keys(">").await;
     talk.wait_for_beat(1, 0).await;
 
-    browser.press_keys("o").await;
-    let marked = "document.querySelector('.overview [aria-current]')?.id ?? ''";
-    for window in [&talk.audience, &talk.presenter] {
-        talk.wait_in_frame(window, marked, |id| id == "s1").await;
+    for back in ["o", &Key::Escape] {
+        browser.press_keys("o").await;
+        let marked = "document.querySelector('.overview [aria-current]')?.id ?? ''";
+        for window in [&talk.audience, &talk.presenter] {
+            talk.wait_in_frame(window, marked, |id| id == "s1").await;
+        }
+        browser.press_keys(back).await;
+        talk.wait_for_beat(1, 0).await;
     }
-    browser.press_keys("o").await;
-    talk.wait_for_beat(1, 0).await;
+    talk.close_presenter().await;
+}
+
+/// Both windows show the summary alike, and only the speaker is told that nothing follows it.
+pub async fn talk_ends_with_the_summary(browser: &mut Browser) {
+    let url = file_url(browser.shipped_deck_dir(), "present.html#23.html#beat=99");
+    let talk = start_talk_at(browser, &url).await;
+    talk.wait_for_presenter_text("#ahead", "Summary").await;
+
+    talk.press_key(&talk.presenter, "ArrowRight").await;
+    let is_reached = "!!document.querySelector('.summary.reached')";
+    for window in [&talk.audience, &talk.presenter] {
+        talk.wait_in_frame(window, is_reached, |is| is == true)
+            .await;
+    }
+
+    talk.press_key(&talk.presenter, ">").await;
+    let notice = "document.querySelector('.notice').textContent";
+    let is_said = |text: &Value| text == "This is the last slide.";
+    talk.wait_in_frame(&talk.presenter, notice, is_said).await;
+    assert_eq!(talk.eval_in_frame(&talk.audience, notice).await, "");
     talk.close_presenter().await;
 }
 
