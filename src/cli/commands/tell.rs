@@ -18,7 +18,8 @@ use workspace::slice::SCENES_FILE;
 
 /// Prints each sentence of `scene`, or of all scenes that play, with what happens during it.
 pub fn print_story_transcripts(options: &Options, scene_name: Option<&str>) -> Result<(), Failure> {
-    let inputs = read_deck_without_searching(options)?;
+    // A story may be the result of a search, and a search may show that a scene cannot be built.
+    let inputs = files::read_deck(options)?;
     let (content, mut diagnostics) = load_content(&inputs);
 
     // A story whose `changes` fail still plays, and its author needs to see how.
