@@ -78,6 +78,12 @@ test("evaluating a claim records the values that decide it", () => {
   assert.deepEqual(decide(or(isNone(1), isNone(2))), [true, "server 1: 0"]);
   assert.deepEqual(decide(or({ Not: isNone(1) }, isNone(2))), [true, "server 2: 0"]);
   assert.deepEqual(decide(call("Alive", actor(1, 2))), [true, "server 2: -1"]);
+
+  const number = binary("Plus", registerOf(local(0), 0), call("Number", local(0)));
+  const isSecond = binary("Equal", number, 2);
+  const atMost = (n) => binary("LessOrEqual", each("Count", ["s"], everyone(1), isSecond), n);
+  assert.deepEqual(decide(atMost(0)), [false, "server 2: 0"]);
+  assert.deepEqual(decide(atMost(1)), [true, "server 1: 0", "server 2: 0"]);
 });
 
 test("values can be formatted for readers and for tests", () => {

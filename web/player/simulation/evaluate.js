@@ -161,8 +161,11 @@ export const EXPRESSIONS = {
       return world.actors[id].alive;
     }),
   BinaryFunction: ([name, a, b]) => withBoth(FUNCTIONS[name], a, b),
-  Binary: ([name, a, b]) =>
-    OPERATORS[name] ? withBoth(OPERATORS[name], a, b) : decided(name === "Or", a, b),
+  Binary: ([name, a, b]) => {
+    if (!OPERATORS[name]) return decided(name === "Or", a, b);
+    const isBounded = name.startsWith("Less") && a.Each?.[0] === "Count";
+    return isBounded ? bounded(OPERATORS[name], a.Each, b) : withBoth(OPERATORS[name], a, b);
+  },
   Conditional: ([condition, then, otherwise]) => {
     const [holds, a, b] = [condition, then, otherwise].map(compile);
     return (frame) => (holds(frame) ? a : b)(frame);
@@ -214,6 +217,23 @@ function withBoth(does, a, b) {
 }
 
 /**
+ * A count with an upper bound. If it is too high, only the members that it counts are recorded as
+ * read.
+ * @type {(does: Functions[string], each: any[], bound: Expr) => Computation}
+ */
+function bounded(does, [, ...each], bound) {
+  const [all, counted] =
+    ["Count", "Counted"].map((how) => withBoth(does, { Each: [how, ...each] }, bound));
+  return (frame) => {
+    const start = frame.read?.length || 0;
+    const holds = all(frame);
+    if (holds || !frame.read) return holds;
+    frame.read.length = start;
+    return counted(frame);
+  };
+}
+
+/**
  * `and` or `or`. If one side decides the result, only that side is recorded as read.
  * @type {(isOr: boolean, a: Expr, b: Expr) => Computation}
  */
@@ -236,7 +256,7 @@ function decided(isOr, a, b) {
  * many it holds for, the sum, or the members it holds for.
  *
  * A fault for one member only counts if no other member decides the result, whatever the order.
- * @param {"All" | "Some" | "Count" | "Sum" | "Filter"} how
+ * @param {"All" | "Some" | "Count" | "Counted" | "Sum" | "Filter"} how
  * @param {number} from the position of the first local that stands for a member
  * @param {number} to the position after the last
  * @param {List} all
@@ -259,7 +279,9 @@ function overEach(how, from, to, all, body, frame) {
   /** @type {(at: number) => Value} */
   const each = (at) => {
     if (at === to) {
+      const before = read?.length || 0;
       const holds = body(inside);
+      if (how === "Counted" && !holds) read?.splice(before);
       sum += how === "Sum" ? numeric(holds) : holds ? 1 : 0;
       if (holds) those.push(inside.locals[from]);
       return holds;

@@ -2,6 +2,7 @@
 //!
 //! The condition is walked as in short-circuit evaluation. If one operand of `and` or `or` settles
 //! the result, or one member of `all` or `some` (a witness), only what that one reads is collected.
+//! A count that exceeds its bound is decided by the members that it counts.
 
 use protocol::ast::{Operator, Quantifier};
 use protocol::eval_expr::{EvalContext, collection_members};
@@ -89,21 +90,19 @@ impl WitnessCollector<'_> {
                     self.collect_deciding_reads(b);
                 }
             }
+            Expr::Binary(Operator::Less | Operator::LessOrEqual, count, bound)
+                if matches!(**count, Expr::Each(Quantifier::Count, ..))
+                    && self.context.eval_bool(expr) == Ok(false) =>
+            {
+                self.collect_each(count, true);
+                self.collect_deciding_reads(bound);
+            }
             Expr::Conditional(condition, a, b) => {
                 self.collect_deciding_reads(condition);
                 let holds = self.context.eval_bool(condition) == Ok(true);
                 self.collect_deciding_reads(if holds { a } else { b });
             }
-            Expr::Each(each, first, names, domain, body) => {
-                self.collect_deciding_reads(domain);
-                let domain = self.context.eval(domain);
-                let all = domain
-                    .and_then(|all| collection_members(&all))
-                    .unwrap_or_default();
-
-                let first = usize::from(*first);
-                self.collect_quantifier_reads(*each, first..first + names.len(), &all, body);
-            }
+            Expr::Each(..) => self.collect_each(expr, false),
             _ => {
                 for inner in visit::child_expressions(expr) {
                     self.collect_deciding_reads(inner);
@@ -113,14 +112,18 @@ impl WitnessCollector<'_> {
     }
 
     /// Collects the reads of the first members that decide a quantifier, or of all members if no
-    /// single choice does.
-    fn collect_quantifier_reads(
-        &mut self,
-        quantifier: Quantifier,
-        locals: Range<usize>,
-        members: &[Value],
-        body: &Expr,
-    ) {
+    /// single choice does. With `only_counted`, those for which the body is false are left out.
+    fn collect_each(&mut self, each: &Expr, only_counted: bool) {
+        let &Expr::Each(quantifier, first, ref names, ref domain, ref body) = each else {
+            return;
+        };
+        self.collect_deciding_reads(domain);
+        let domain = self.context.eval(domain);
+        let members = &domain
+            .and_then(|all| collection_members(&all))
+            .unwrap_or_default();
+        let locals = usize::from(first)..usize::from(first) + names.len();
+
         // One member decides `some` by satisfying the body, and `all` by failing it.
         let decided = Ok(quantifier == Quantifier::Some);
         let takes_one = matches!(quantifier, Quantifier::All | Quantifier::Some);
@@ -136,7 +139,9 @@ impl WitnessCollector<'_> {
 
         if !is_read {
             self.try_each_binding(locals, members, &mut |collector| {
-                collector.collect_deciding_reads(body);
+                if !only_counted || collector.context.eval_bool(body) == Ok(true) {
+                    collector.collect_deciding_reads(body);
+                }
                 false
             });
         }
