@@ -105,17 +105,25 @@ fault: string,
  */
 word: string, } | {
 /**
- * The name of the fault.
+ * The name of the fault, or `deliver`.
  */
 fault: string,
 /**
  * The sender.
  */
-from: number,
+from: AnyActor,
 /**
  * The receiver.
  */
-to: number, } | {
+to: AnyActor,
+/**
+ * The index of its name, if that matters.
+ */
+name?: number,
+/**
+ * Its leading arguments as written, if they matter.
+ */
+values?: string, } | {
 /**
  * The actor.
  */
@@ -133,6 +141,11 @@ parameter: string, });
  * Where the scene of a slide comes from.
  */
 export type Animation = { "from": "starter", starter: string, name: string, } | { "from": "protocol", name: string, } | { "from": "algorithm", name: string, } | { "from": "lesson", lesson: string, row: number, } | { "from": "still" } | { "from": "story" } | { "from": "nowhere" };
+
+/**
+ * The actors that may be at one end of a message.
+ */
+export type AnyActor = number | Array<number>;
 
 /**
  * A request to change the list of slides.

@@ -8,6 +8,7 @@ pub struct Phrases {
     pub runs: String,
     pub changes: String,
     pub sets: String,
+    pub clears: String,
     pub sends: String,
 }
 
@@ -18,6 +19,7 @@ impl Default for Phrases {
             runs: "runs “{action}”".into(),
             changes: "changes {name} from {before} to {after}".into(),
             sets: "sets {name} to {after}".into(),
+            clears: "clears {name}".into(),
             sends: "sends “{message}” to {to}".into(),
         }
     }

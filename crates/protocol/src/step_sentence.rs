@@ -94,6 +94,8 @@ fn describe_changes(program: &Program, cluster: &Cluster, step: &TakenStep<'_>) 
             let was_empty = before == "none" || before == "empty";
             let phrase = if was_empty {
                 &program.phrases.sets
+            } else if after == "none" {
+                &program.phrases.clears
             } else {
                 &program.phrases.changes
             };

@@ -68,14 +68,22 @@ pub enum Aim {
         /// The word.
         word: String,
     },
-    /// A fault for the oldest message in flight between two actors.
+    /// A fault for the oldest such message in flight, or its delivery.
     Message {
-        /// The name of the fault.
+        /// The name of the fault, or `deliver`.
         fault: &'static str,
         /// The sender.
-        from: u8,
+        from: AnyActor,
         /// The receiver.
-        to: u8,
+        to: AnyActor,
+        /// The index of its name, if that matters.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[ts(optional)]
+        name: Option<u8>,
+        /// Its leading arguments as written, if they matter.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[ts(optional)]
+        values: Option<String>,
     },
     /// An action whose parameter comes from a set or list that can change.
     Action {
@@ -86,6 +94,25 @@ pub enum Aim {
         /// The parameter as written.
         parameter: String,
     },
+}
+
+/// The actors that may be at one end of a message.
+#[derive(Clone, Debug, serde::Serialize, ts_rs::TS)]
+#[serde(untagged)]
+pub enum AnyActor {
+    /// This one. A deck's own copy of an older player knows no other form.
+    Only(u8),
+    /// Any of these.
+    OneOf(Vec<u8>),
+}
+
+impl From<&[ActorId]> for AnyActor {
+    fn from(actors: &[ActorId]) -> AnyActor {
+        match actors {
+            [only] => AnyActor::Only(only.0),
+            _ => AnyActor::OneOf(actors.iter().map(|actor| actor.0).collect()),
+        }
+    }
 }
 
 impl Controls {

@@ -16,6 +16,7 @@ use simulation::timeline::Event;
 use simulation::world::{EnvelopeId, Rules, Step, StepOutcome, World, is_queued_on_arrival};
 use std::collections::BTreeSet;
 use std::mem::discriminant;
+use std::sync::Arc;
 use words::Words;
 
 /// The maximum number of words in a beat of several sentences. Longer texts get a smaller font.
@@ -224,10 +225,12 @@ fn group_steps_for_narration(
 }
 
 /// Returns the program whose sentences set the pace. Saved links depend on that, so it has the
-/// words that they were made with: the only coordinator is called `coordinator 1`, and a `say`
-/// has its text from `timed as`.
+/// words that they were made with: the only coordinator is called `coordinator 1`, a `say` has
+/// its text from `timed as`, and a register is changed to a dash instead of cleared.
 fn program_for_timing(rules: Rules<'_>) -> Program {
     let mut program = rules.program.clone();
+    let phrases = Arc::make_mut(&mut program.phrases);
+    phrases.clears = phrases.changes.clone();
     for rule in program.roles.iter_mut().flat_map(|role| &mut role.rules) {
         restore_earlier_sentences(&mut rule.body);
     }

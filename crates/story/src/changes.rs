@@ -221,7 +221,7 @@ fn parse_changes(
         let names = split_at_commas(&substring(entry, 0..colon));
         let actors = names.iter();
         let actors: Vec<ActorId> = actors
-            .filter_map(|name| resolve_actor_or_role(&name.value, name, rules, reader))
+            .filter_map(|name| resolve_actor_or_role(&name.value, name, rules, reader).ok())
             .flatten()
             .collect();
 

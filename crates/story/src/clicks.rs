@@ -11,6 +11,7 @@
 //! kill acceptor 1, acceptor 2    a fault hits these actors
 //! heal                           a fault hits every actor that it would change
 //! drop proposer 1 > acceptor 2   a fault hits a message
+//! drop proposer > acceptor: ask  it hits one with this name, between any actors of these roles
 //! 500ms                          time passes
 //! ```
 //!
@@ -18,6 +19,8 @@
 //! parse has reported why. Resolving never reports anything: `playback.rs` and `solve.rs` play the
 //! actions, and tell the author if they have no effect.
 
+use crate::MessageFilter;
+use crate::parse::{parse_message, resolve_actor_or_role};
 use diagnostic::help::Help;
 use diagnostic::reader::{ReadResult, Reader};
 use diagnostic::{Diagnostic, Span, suggest, with_article};
@@ -47,15 +50,8 @@ pub enum RawClickAction {
     /// A fault hits each of these actors or, if the list is empty, every actor that it would
     /// change.
     FaultOnActors(Fault, Vec<ActorId>),
-    /// A fault hits the oldest message in flight between two actors.
-    FaultOnOldestMessage {
-        /// The fault.
-        fault: Fault,
-        /// The sender.
-        from: ActorId,
-        /// The receiver.
-        to: ActorId,
-    },
+    /// A fault hits the oldest of these messages in flight.
+    FaultOnOldestMessage(Fault, MessageFilter),
     /// Lets the run continue for this many milliseconds.
     Wait(u32),
 }
@@ -151,9 +147,17 @@ impl<'a> ClickParser<'a> {
             return self.fail(format!("unknown fault `{verb}`"), help);
         }
 
+        // A story without a protocol sends its messages like this.
+        let (name, _) = command.split_once(':').unwrap_or((command, ""));
+        if name.contains('>') {
+            let help = format!(
+                "name the action that sends it, or put a fault in front: \"drop {command}\""
+            );
+            return self.fail("only the protocol can send a message".to_string(), help);
+        }
+
         // Only an actor's name is left. If an action follows, that name is unknown, and the error
         // should quote it alone.
-        let (name, _) = command.split_once(':').unwrap_or((command, ""));
         let actor = self.actor(name.trim())?;
         Ok(RawClickAction::Act(ClickAction::Act(actor)))
     }
@@ -176,7 +180,7 @@ impl<'a> ClickParser<'a> {
         })
     }
 
-    /// Parses the ends of the message that a fault hits, such as `acceptor 1 > learner 1`.
+    /// Parses the message that a fault hits, such as `acceptor 1 > learner` or `a > b: vote 3`.
     /// `targets` is the part of `command` after the verb.
     fn message_fault(
         &self,
@@ -185,18 +189,26 @@ impl<'a> ClickParser<'a> {
         targets: &str,
     ) -> ReadResult<RawClickAction> {
         assert!(fault.info().target == FaultTarget::Message);
-        let Some((from, to)) = targets.split_once('>') else {
+        let (ends, message) = targets.split_once(':').unwrap_or((targets, ""));
+        let Some((from, to)) = ends.split_once('>') else {
             let message = format!("`{command}` needs a sender and a receiver");
             return self.fail(message, self.syntax_help());
         };
 
-        // Here too, both names are resolved before either fails.
-        let (from, to) = (self.actor(from.trim()), self.actor(to.trim()));
-        Ok(RawClickAction::FaultOnOldestMessage {
-            fault,
-            from: from?,
-            to: to?,
-        })
+        // Here too, all names are resolved before any fails.
+        let ClickParser {
+            text,
+            rules,
+            reader,
+        } = *self;
+        let [from, to] = [from, to].map(|it| resolve_actor_or_role(it.trim(), text, rules, reader));
+        let pattern = match message.trim() {
+            "" => None,
+            message => Some(parse_message(message, text, rules, reader)?),
+        };
+        let (from, to) = (from?, to?);
+        let filter = MessageFilter { from, to, pattern };
+        Ok(RawClickAction::FaultOnOldestMessage(fault, filter))
     }
 
     /// Parses an action of an actor, such as `agree` or `help node 2`. The parameter stays text,
@@ -309,14 +321,9 @@ pub fn resolve_click(
                 .map(|actor| ClickAction::ActorFault(*fault, actor))
                 .collect()
         }
-        RawClickAction::FaultOnOldestMessage { fault, from, to } => {
-            let oldest = timeline
-                .world
-                .flying
-                .iter()
-                .find(|envelope| envelope.from == *from && envelope.to == *to);
-            let act =
-                oldest.map(|envelope| ClickAction::MessageFault(*fault, *from, *to, envelope.nth));
+        RawClickAction::FaultOnOldestMessage(fault, filter) => {
+            let oldest = filter.find_oldest(rules, &timeline.world);
+            let act = oldest.map(|it| ClickAction::MessageFault(*fault, it.from, it.to, it.nth));
             act.into_iter().collect()
         }
     }

@@ -35,7 +35,7 @@ mod search;
 pub mod sentences;
 pub mod solve;
 
-pub use crate::parse::format_seconds;
+pub use crate::parse::{format_seconds, parse_intervention};
 
 use crate::clicks::RawClick;
 use diagnostic::Span;
@@ -45,7 +45,7 @@ use protocol::program::{Claim, ClaimId, MessageId};
 use protocol::value::ActorId;
 use simulation::story_timing::RealTiming;
 use simulation::timeline::{Event, StorySchedule, Timeline};
-use simulation::world::{Rules, Step};
+use simulation::world::{Envelope, Rules, Step, World};
 use table::toml_reader::Spanned;
 
 /// A beat as the scene file has it, before its names are resolved.
@@ -132,6 +132,46 @@ pub enum Intervention {
     Click(RawClick),
     /// Delivers a matching message to each of these actors, from this sender if one is named.
     Deliver(Vec<ActorId>, MessagePattern, Option<ActorId>),
+}
+
+/// Selects messages in flight: `acceptor > learner 1: vote`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MessageFilter {
+    /// The sender is one of these.
+    pub from: Vec<ActorId>,
+    /// The receiver is one of these.
+    pub to: Vec<ActorId>,
+    /// The name and the arguments, if they matter.
+    pub pattern: Option<MessagePattern>,
+}
+
+impl MessageFilter {
+    /// Creates the filter for `TO gets PATTERN`, which may name the sender.
+    pub fn for_delivery(
+        rules: Rules<'_>,
+        to: ActorId,
+        pattern: &MessagePattern,
+        from: Option<ActorId>,
+    ) -> MessageFilter {
+        MessageFilter {
+            from: from.map_or_else(|| rules.cluster.actors().collect(), |from| vec![from]),
+            to: vec![to],
+            pattern: Some(pattern.clone()),
+        }
+    }
+
+    /// Returns whether it selects this message between these actors.
+    pub fn matches(&self, rules: Rules<'_>, from: ActorId, to: ActorId, message: &Message) -> bool {
+        self.from.contains(&from)
+            && self.to.contains(&to)
+            && (self.pattern.as_ref()).is_none_or(|pattern| pattern.matches(rules, message))
+    }
+
+    /// Finds the oldest message in flight that it selects.
+    pub fn find_oldest<'w>(&self, rules: Rules<'_>, world: &'w World) -> Option<&'w Envelope> {
+        let mut flying = world.flying.iter();
+        flying.find(|it| self.matches(rules, it.from, it.to, &it.message))
+    }
 }
 
 /// Selects messages by name and leading arguments: `accept`, or `accept 2, x`.

@@ -2,7 +2,7 @@
 
 use crate::clicks::{self, ClickParser, RawClickAction};
 use crate::{Intervention, MessagePattern, RawBeat, Until};
-use diagnostic::reader::Reader;
+use diagnostic::reader::{ReadResult, Reader};
 use diagnostic::{Span, suggest};
 use protocol::claim::ClaimKind;
 use protocol::format;
@@ -182,13 +182,13 @@ fn check_durations_and_click_times(
 }
 
 /// Parses an item of `do`: either `ACTOR gets MESSAGE` or a click.
-fn parse_intervention(
+pub fn parse_intervention(
     raw: &Spanned<String>,
     rules: Rules<'_>,
     reader: &Reader,
 ) -> Option<Intervention> {
     if let Some((who, message)) = raw.value.split_once(" gets ") {
-        let who = resolve_actor_or_role(who.trim(), raw, rules, reader);
+        let who = resolve_actor_or_role(who.trim(), raw, rules, reader).ok();
         let (message, from) = parse_message_and_sender(message, raw, rules, reader)?;
         return Some(Intervention::Deliver(who?, message, from));
     }
@@ -211,7 +211,16 @@ fn parse_message_and_sender(
         }
         None => (text.trim(), None),
     };
+    Some((parse_message(message, context, rules, reader).ok()?, from))
+}
 
+/// Parses the name of a message, and perhaps its leading arguments: `vote`, or `vote 3`.
+pub(crate) fn parse_message(
+    message: &str,
+    context: &Spanned<String>,
+    rules: Rules<'_>,
+    reader: &Reader,
+) -> ReadResult<MessagePattern> {
     // In `vote and answer`, the rest is not an argument: the author means two messages.
     let value = message
         .split_once(' ')
@@ -219,7 +228,8 @@ fn parse_message_and_sender(
     let (name, values) = value.unwrap_or((message, ""));
 
     let message_names = &rules.program.messages;
-    let Some(message) = message_names.iter().position(|known| known == name) else {
+    let mut ids = (0..=u8::MAX).zip(message_names);
+    let Some((id, _)) = ids.find(|(_, known)| *known == name) else {
         let message = format!("unknown message `{name}`");
 
         let help = if context.value.contains(" and ") {
@@ -228,14 +238,13 @@ fn parse_message_and_sender(
         } else {
             suggest::unknown_name_help(name, message_names.iter().map(String::as_str))
         };
-        return reader.error(&context.span, message, help).into_none();
+        return Err(reader.error(&context.span, message, help));
     };
 
-    let message = MessagePattern {
-        name: MessageId(u8::try_from(message).ok()?),
+    Ok(MessagePattern {
+        name: MessageId(id),
         arguments: format::with_minus_sign(values.trim()),
-    };
-    Some((message, from))
+    })
 }
 
 /// Parses the `until` lists of all beats. Expressions are compiled in one batch, because each
@@ -305,7 +314,7 @@ fn parse_until_condition(
     }
 
     if let Some((who, message)) = text.split_once(" gets ") {
-        let who = resolve_actor_or_role(who.trim(), until, rules, reader);
+        let who = resolve_actor_or_role(who.trim(), until, rules, reader).ok();
         let (message, from) = parse_message_and_sender(message, until, rules, reader)?;
         let who = who?;
 
@@ -321,7 +330,7 @@ fn parse_until_condition(
         && starts_with_role_name(who, rules)
     {
         // The action is stored by name. Parsing it for each actor checks that it exists.
-        let who = resolve_actor_or_role(who.trim(), until, rules, reader)?;
+        let who = resolve_actor_or_role(who.trim(), until, rules, reader).ok()?;
         let mut parameter = String::new();
         let parser = ClickParser::new(until, rules, reader);
         for actor in &who {
@@ -391,14 +400,14 @@ pub(crate) fn resolve_actor_or_role(
     context: &Spanned<String>,
     rules: Rules<'_>,
     reader: &Reader,
-) -> Option<Vec<ActorId>> {
+) -> ReadResult<Vec<ActorId>> {
     if let Some(role) = rules.program.find_role(actor_or_role) {
-        return Some(rules.cluster.actors_of_role(role).collect());
+        return Ok(rules.cluster.actors_of_role(role).collect());
     }
 
     let known = rules.actor_names().find(|(_, name)| name == actor_or_role);
     if let Some((actor, _)) = known {
-        return Some(vec![actor]);
+        return Ok(vec![actor]);
     }
 
     let mut error = clicks::unknown_actor_error(actor_or_role, context, rules);
@@ -407,7 +416,7 @@ pub(crate) fn resolve_actor_or_role(
         let roles = rules.program.roles.iter().map(|role| role.name.clone());
         suggestion.known.extend(roles);
     }
-    reader.report(error).into_none()
+    Err(reader.report(error))
 }
 
 /// Returns the actors to highlight in a beat without `look`: those that its conditions single out,

@@ -174,9 +174,7 @@ fn are_actors_unchanged(before: &World, after: &World) -> bool {
 
 /// Returns the help text for a click that does nothing.
 fn ineffective_click_help(click: &RawClick, config: RunConfig<'_>, timeline: &Timeline) -> String {
-    if click.time_ms.is_none()
-        && matches!(click.action, RawClickAction::FaultOnOldestMessage { .. })
-    {
+    if click.time_ms.is_none() && matches!(click.action, RawClickAction::FaultOnOldestMessage(..)) {
         let help =
             "without a time, this happens after all messages have arrived; add one: `… @ 100ms`";
         return help.to_string();

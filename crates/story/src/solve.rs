@@ -33,7 +33,7 @@ use crate::clicks::{self, RawClickAction};
 use crate::errors::{self, AwaitedCondition, SearchFailure};
 use crate::parse::{self, ParsedBeat};
 use crate::search::{ActorStep, Path, Scheduler, Search};
-use crate::{Beat, Beats, Intervention, MessagePattern, RawBeat, Until};
+use crate::{Beat, Beats, Intervention, MessageFilter, MessagePattern, RawBeat, Until};
 use diagnostic::reader::{ReadResult, Reader};
 use protocol::evaluate::{EvalResult, RuntimeError};
 use protocol::program::ClaimId;
@@ -376,12 +376,8 @@ impl<'a> Solver<'a> {
             ) => None,
             // In a story, time only passes through `until`.
             RawClickAction::Wait(_) => None,
-            RawClickAction::FaultOnOldestMessage { fault, from, to } => {
-                let oldest = self
-                    .world
-                    .flying
-                    .iter()
-                    .find(|envelope| envelope.from == from && envelope.to == to);
+            RawClickAction::FaultOnOldestMessage(fault, ref filter) => {
+                let oldest = filter.find_oldest(rules, &self.world);
                 oldest.map(|envelope| Step::MessageFault(fault, envelope.id))
             }
             RawClickAction::FaultOnActors(fault, ref who) => {
@@ -407,10 +403,8 @@ impl<'a> Solver<'a> {
         pattern: &MessagePattern,
         from: Option<ActorId>,
     ) -> EvalResult<bool> {
-        let oldest = self.world.flying.iter().find(|envelope| {
-            let is_from = from.is_none_or(|from| envelope.from == from);
-            envelope.to == to && is_from && pattern.matches(self.config.rules, &envelope.message)
-        });
+        let filter = MessageFilter::for_delivery(self.config.rules, to, pattern, from);
+        let oldest = filter.find_oldest(self.config.rules, &self.world);
         let Some(id) = oldest.map(|envelope| envelope.id) else {
             return Ok(false);
         };

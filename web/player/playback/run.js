@@ -115,9 +115,13 @@ export class Run {
     const { lead, storyMove } = this.offers();
     if (storyMove && me === lead) return this.make(storyMove);
 
+    return this.make(this.#source.obviousMove(this.momentOfAction(), me));
+  }
+
+  /** The moment at which an action would happen: it waits for the end of a beat that is playing. */
+  momentOfAction() {
     const beatEnd = this.#playhead.endOfPlayingBeat();
-    const moment = beatEnd ? this.played.at(beatEnd) : this.shownMoment();
-    return this.make(this.#source.obviousMove(moment, me));
+    return beatEnd ? this.played.at(beatEnd) : this.shownMoment();
   }
 
   /** Goes to the end of the run, and lets an actor act there. @param {number} actor */

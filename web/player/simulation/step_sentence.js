@@ -22,7 +22,8 @@ export function describeStep(scene, { me, envelope, sent, rule = 0, locals = [] 
   const changes = me.registers.flatMap(({ name, shown }, at) => {
     if (!shown) return [];
     const [was, is] = [before, after].map((registers) => pictured(scene, me, registers, at));
-    const phrase = was === "none" || was === "empty" ? word("step_sets") : word("step_changes");
+    const change = is === "none" ? word("step_clears") : word("step_changes");
+    const phrase = was === "none" || was === "empty" ? word("step_sets") : change;
     const called = withSpaces((!shown.value.length && shown.name) || name);
     return was === is ? []
       : fill(phrase, { name: called, before: withDashes(was), after: withDashes(is) });

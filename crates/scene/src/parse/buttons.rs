@@ -3,17 +3,47 @@
 //! A button can be pressed at any moment, so nothing here may depend on the state at the opening.
 
 use crate::controls::{Aim, AimedClick, Button};
-use crate::schema::RawButton;
+use crate::parse::reachable::Reachable;
+use crate::schema::{RawButton, RawScene};
 use diagnostic::reader::Reader;
-use protocol::program::{Expr, Instruction, Program, Rule, Trigger};
+use protocol::program::{Expr, Program, Rule, Trigger};
 use protocol::value::ActorId;
-use protocol::visit::{walk_expressions, walk_statements};
+use protocol::visit::walk_expressions;
 use simulation::fault::{FAULTS, Fault, FaultSet, FaultTarget};
 use simulation::settle::Drive;
 use simulation::timeline::{ClickAction, Timeline};
 use simulation::world::{Rules, World};
-use story::clicks::{self, RawClickAction};
+use story::clicks::{self, RawClick, RawClickAction};
+use story::{Intervention, MessageFilter, parse_intervention};
 use table::toml_reader::Spanned;
+
+const NEVER_ENABLED_HELP: &str =
+    "no run makes the action possible; check its `when` lines, and the scene's `start`";
+const CANNOT_WAIT: &str = "a button cannot wait";
+const CANNOT_WAIT_HELP: &str = "all its clicks happen at once; remove the time, or write a `story`";
+
+/// Finds out what may happen in a scene, as far as its buttons need to know.
+pub(super) fn explore_for_buttons<'a>(
+    raw: &RawScene,
+    rules: Rules<'a>,
+    full: &'a Program,
+    opening: &Timeline,
+    faults: FaultSet,
+) -> Reachable<'a> {
+    // A button may be meant for other lines or numbers than those with which the slide opens.
+    let has_switches = raw.switches.all.is_some() || !raw.switches.names.is_empty();
+    if raw.buttons.is_empty() || has_switches || !raw.numbers.is_empty() {
+        return Reachable::unexplored(rules, full);
+    }
+
+    // Buttons and demos may also cause faults that readers cannot.
+    let clicks = raw.buttons.iter().flat_map(|button| &button.clicks);
+    let mut verbs = (clicks.chain(&raw.demo)).filter_map(|it| it.value.split_whitespace().next());
+    let restart = Fault::Restart.info();
+    let may_restart = faults.contains(Fault::Restart)
+        || verbs.any(|verb| verb == restart.name || restart.synonyms.contains(&verb));
+    Reachable::explore(rules, &opening.world, may_restart)
+}
 
 /// Resolves the buttons of one scene.
 #[derive(Clone, Copy)]
@@ -23,6 +53,7 @@ pub(super) struct ButtonResolver<'a> {
     pub drive: Drive,
     /// The faults that readers may cause.
     pub faults: FaultSet,
+    pub reachable: &'a Reachable<'a>,
     pub reader: &'a Reader,
 }
 
@@ -39,7 +70,7 @@ impl ButtonResolver<'_> {
                 .warning(&raw.say.span, "this button does nothing", help);
         }
         for click in &raw.clicks {
-            if let Some(aim) = self.resolve_click(click, &mut button.acts) {
+            for aim in self.resolve_item(click, &mut button.acts) {
                 let place = button.acts.len();
                 button.aimed.push(AimedClick { place, aim });
             }
@@ -47,36 +78,55 @@ impl ButtonResolver<'_> {
         button
     }
 
-    /// Adds a click to `acts` if it always means the same. Otherwise returns how to aim it.
-    fn resolve_click(self, click: &Spanned<String>, acts: &mut Vec<ClickAction>) -> Option<Aim> {
+    /// Adds an item of `do` to `acts` if it always means the same. Otherwise returns how to aim it.
+    fn resolve_item(self, click: &Spanned<String>, acts: &mut Vec<ClickAction>) -> Vec<Aim> {
         let rules = self.rules;
         if let Some((fault, word)) = parse_fault_for_holders(&click.value, rules.program) {
             self.warn_unless_offered(fault, click);
-            return Some(Aim::Holders {
-                fault: fault.info().name,
-                word,
-            });
+            if !self.reachable.may_hold(&word) {
+                self.warn_never_works(click, "no actor ever has this value; name an actor instead");
+            }
+            let fault = fault.info().name;
+            return vec![Aim::Holders { fault, word }];
         }
 
-        let parsed = clicks::parse_click(click, rules, self.reader)?;
+        match parse_intervention(click, rules, self.reader) {
+            Some(Intervention::Click(parsed)) => {
+                Vec::from_iter(self.resolve_click(click, &parsed, acts))
+            }
+            Some(Intervention::Deliver(..)) if click.value.contains('@') => {
+                self.reader
+                    .error(&click.span, CANNOT_WAIT, CANNOT_WAIT_HELP);
+                Vec::new()
+            }
+            Some(Intervention::Deliver(receivers, pattern, from)) => {
+                let filter = |to| MessageFilter::for_delivery(rules, to, &pattern, from);
+                let filters: Vec<_> = receivers.into_iter().map(filter).collect();
+                self.aim_at_messages(click, "deliver", &filters)
+            }
+            None => Vec::new(),
+        }
+    }
+
+    fn resolve_click(
+        self,
+        click: &Spanned<String>,
+        parsed: &RawClick,
+        acts: &mut Vec<ClickAction>,
+    ) -> Option<Aim> {
+        let rules = self.rules;
         if parsed.time_ms.is_some() || matches!(parsed.action, RawClickAction::Wait(_)) {
-            let help = "all its clicks happen at once; remove the time, or write a `story`";
             self.reader
-                .warning(&click.span, "a button cannot wait", help);
+                .warning(&click.span, CANNOT_WAIT, CANNOT_WAIT_HELP);
         }
 
         match &parsed.action {
-            &RawClickAction::FaultOnOldestMessage { fault, from, to } => {
-                self.warn_unless_offered(fault, click);
-                if !self.may_send(from, to) {
-                    let help = "no rule sends such a message; the sender comes before the `>`";
-                    self.warn_never_works(click, help);
-                }
-                return Some(Aim::Message {
-                    fault: fault.info().name,
-                    from: from.0,
-                    to: to.0,
-                });
+            RawClickAction::FaultOnOldestMessage(fault, filter) => {
+                self.warn_unless_offered(*fault, click);
+                let filters = std::slice::from_ref(filter);
+                return self
+                    .aim_at_messages(click, fault.info().name, filters)
+                    .pop();
             }
             RawClickAction::FaultOnActors(fault, named) => {
                 self.warn_unless_offered(*fault, click);
@@ -96,7 +146,14 @@ impl ButtonResolver<'_> {
                 parameter,
             } => {
                 let domain = rules.role(*actor).rules[*rule].parameter_domain();
-                if domain.is_some_and(reads_registers) && !parameter.is_empty() {
+                let is_aimed = domain.is_some_and(reads_registers) && !parameter.is_empty();
+                let resolve = || clicks::resolve_click(&parsed.action, rules, self.opening);
+                if !is_aimed && resolve().is_empty() {
+                    self.warn_never_works(click, "name one of the values that the action can take");
+                } else if !self.reachable.may_perform(*actor, *rule, parameter) {
+                    self.warn_never_works(click, NEVER_ENABLED_HELP);
+                }
+                if is_aimed {
                     let parameter = parameter.clone();
                     return Some(Aim::Action {
                         actor: actor.0,
@@ -108,18 +165,33 @@ impl ButtonResolver<'_> {
             RawClickAction::Act(ClickAction::ActorFault(fault, _)) => {
                 self.warn_unless_offered(*fault, click);
             }
-            RawClickAction::Act(ClickAction::Act(actor)) if !self.reacts_to_click(*actor) => {
-                self.warn_never_works(click, "this actor has no action `by hand`");
-            }
+            RawClickAction::Act(ClickAction::Act(actor)) => self.warn_unless_reacts(*actor, click),
             RawClickAction::Act(_) | RawClickAction::Wait(_) => {}
         }
 
-        let resolved = clicks::resolve_click(&parsed.action, rules, self.opening);
-        if resolved.is_empty() && matches!(parsed.action, RawClickAction::Do { .. }) {
-            self.warn_never_works(click, "name one of the values that the action can take");
-        }
-        acts.extend(resolved);
+        acts.extend(clicks::resolve_click(&parsed.action, rules, self.opening));
         None
+    }
+
+    /// Aims a fault or a delivery at one message for each filter.
+    fn aim_at_messages(
+        self,
+        click: &Spanned<String>,
+        fault: &'static str,
+        filters: &[MessageFilter],
+    ) -> Vec<Aim> {
+        if !filters.iter().any(|filter| self.reachable.may_send(filter)) {
+            let help = "no rule sends such a message in any run; check who sends what to whom";
+            self.warn_never_works(click, help);
+        }
+        let aim = |MessageFilter { from, to, pattern }: &MessageFilter| Aim::Message {
+            fault,
+            from: from[..].into(),
+            to: to[..].into(),
+            name: pattern.as_ref().map(|it| it.name.0),
+            values: (pattern.clone().map(|it| it.arguments)).filter(|it| !it.is_empty()),
+        };
+        filters.iter().map(aim).collect()
     }
 
     fn warn_never_works(self, click: &Spanned<String>, help: &str) {
@@ -138,26 +210,22 @@ impl ButtonResolver<'_> {
         }
     }
 
-    /// Whether one actor's role sends a message for which the other's has a rule.
-    fn may_send(self, from: ActorId, to: ActorId) -> bool {
-        let receiver = self.rules.role(to);
-        let handles = |message| receiver.rules_for_message(message).next().is_some();
-        let mut sends = self.rules.program.crash.is_some_and(handles);
-        for rule in &self.rules.role(from).rules {
-            walk_statements(&rule.body, &mut |statement| {
-                if let Instruction::Send(message, ..) = &statement.does {
-                    sends |= handles(*message);
-                }
-            });
-        }
-        sends
-    }
-
     /// Where actors act by themselves, a bare click only starts an action `by hand`.
-    fn reacts_to_click(self, actor: ActorId) -> bool {
-        let is_by_hand =
-            |rule: &Rule| matches!(rule.trigger, Trigger::Action { by_hand: true, .. });
-        self.drive != Drive::Auto || self.rules.role(actor).rules.iter().any(is_by_hand)
+    fn warn_unless_reacts(self, actor: ActorId, click: &Spanned<String>) {
+        let is_clicked = |rule: &Rule| match rule.trigger {
+            Trigger::Action { by_hand, .. } => by_hand || self.drive != Drive::Auto,
+            _ => rule.is_queued() && self.drive != Drive::Auto,
+        };
+        let is_possible = |(index, rule): (usize, &Rule)| {
+            is_clicked(rule) && (rule.is_queued() || self.reachable.may_perform(actor, index, ""))
+        };
+
+        let rules = &self.rules.role(actor).rules;
+        if !rules.iter().any(is_clicked) {
+            self.warn_never_works(click, "this actor has no action `by hand`");
+        } else if !rules.iter().enumerate().any(is_possible) {
+            self.warn_never_works(click, NEVER_ENABLED_HELP);
+        }
     }
 }
 

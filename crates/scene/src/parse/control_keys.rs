@@ -1,7 +1,7 @@
 //! Turns the keys of a scene that only affect its page into its [`Controls`].
 
 use crate::controls::Controls;
-use crate::parse::buttons::ButtonResolver;
+use crate::parse::buttons::{ButtonResolver, explore_for_buttons};
 use crate::schema::RawScene;
 use diagnostic::reader::Reader;
 use diagnostic::suggest;
@@ -16,9 +16,11 @@ use story::clicks;
 use table::toml_reader::Spanned;
 
 /// Resolves the names in `raw` for a scene that opens after `opening`. Errors go to `reader`.
+/// `full` is the protocol with all lines that readers may switch on.
 pub(super) fn resolve_controls(
     raw: &RawScene,
     rules: Rules<'_>,
+    full: &Program,
     opening: &Timeline,
     drive: Drive,
     mut faults: FaultSet,
@@ -35,6 +37,7 @@ pub(super) fn resolve_controls(
         opening,
         drive,
         faults,
+        reachable: &explore_for_buttons(raw, rules, full, opening, faults),
         reader,
     };
     let reveal = raw.reveal.as_ref();

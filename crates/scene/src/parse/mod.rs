@@ -42,6 +42,7 @@ pub mod picture_keys;
 mod picture_kind;
 mod playing;
 mod question_keys;
+mod reachable;
 mod script;
 pub mod setup;
 pub(crate) mod switches;

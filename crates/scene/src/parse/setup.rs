@@ -145,7 +145,7 @@ impl PlayResolver<'_> {
             faults,
             timings,
             answers: answer::resolve_answers(&raw.guess, program, reader)?,
-            controls: resolve_controls(raw, rules, &run, drive, faults, reader),
+            controls: resolve_controls(raw, rules, switches.full(), &run, drive, faults, reader),
         };
         let mut play = Play::new(PlayParts {
             roster,
@@ -203,6 +203,7 @@ impl PlayResolver<'_> {
             runs: phrase("step_runs"),
             changes: phrase("step_changes"),
             sets: phrase("step_sets"),
+            clears: phrase("step_clears"),
             sends: phrase("step_sends"),
         };
         let own = Arc::make_mut(&mut program);
