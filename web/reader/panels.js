@@ -16,7 +16,8 @@ export function panel(title, ...body) {
 
   dialog.addEventListener("close", () => dialog.remove());
   dialog.addEventListener("click", ({ target }) => {
-    if (target === dialog || /** @type {HTMLElement} */ (target).dataset.do === "close") {
+    // The click may hit a part of a button.
+    if (target === dialog || /** @type {Element} */ (target).closest("[data-do=close]")) {
       dialog.close();
     }
   });

@@ -231,4 +231,8 @@ pub async fn long_menu_stands_beside_its_actor(browser: &mut Browser) {
         )(document.querySelector('dialog.menu'), document.querySelector('{liar}'))"
     );
     assert_eq!(browser.eval(&measures).await, json!([true, true]));
+
+    // A click on the words of a choice closes the menu, too.
+    browser.click("dialog.menu .choice span:not(.unseen)").await;
+    browser.wait_for("!document.querySelector('dialog')").await;
 }
