@@ -22,17 +22,20 @@ const tryLock = (name, released) =>
 
 /** Whether some tab answers requests for the pages of a lesson. @param {string} id */
 async function isServed(id) {
-  const response = await fetch(new URL("index.html", lessonAddress(id))).catch(() => undefined);
+  const response = await fetch(new URL(".live", lessonAddress(id))).catch(() => undefined);
   return response?.headers.get("x-synod-open") === "true";
 }
 
 /**
- * Locks a lesson, and returns the function that unlocks it. Throws if another tab has it open.
+ * Locks a lesson, at most until the page is left, and returns the function that unlocks it. Throws
+ * if another tab has it open.
  * @type {(id: string) => Promise<() => void>}
  */
 export async function lockLesson(id) {
   let unlock = () => {};
   const released = new Promise((resolve) => (unlock = () => resolve(undefined)));
+  // A page that the browser keeps for Back would keep its locks, too.
+  addEventListener("pagehide", unlock, { once: true });
   // A page that gets the second lock asks a server for news, and there is none. It is also the only
   // lock that the first studio takes. But its holder may be just a presenter window that has stayed
   // open, which does no harm.

@@ -348,6 +348,15 @@ addEventListener("popstate", () => {
   else if (!open && !location.hash.startsWith("#copy=")) busy(openFromAddress);
 });
 
+// The browser may keep this page for Back. Meanwhile, another one can open or remove its lesson, so
+// the editor has to let go of its drafts, and the page starts anew when it returns.
+addEventListener("pagehide", ({ persisted }) => {
+  if (!persisted) return;
+  frame.remove();
+  open?.close();
+});
+addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
+
 busy(async () => {
   await list().then(openFromAddress).finally(listExamples);
   await served;

@@ -122,6 +122,12 @@ async function ask(id, path, request) {
   }));
 
   const answer = await Promise.any(answers).catch(() => undefined);
+  // The studio has no stream of builds, and this status tells a page not to ask again. Since it is
+  // no error, a tab can also ask here whether a lesson is open.
+  if (path === ".live") {
+    return new Response(null, { status: 204, headers: { "x-synod-open": String(!!answer) } });
+  }
+
   // Only a tab knows which scripts fit its program. Those of the first studio do not tell.
   const [, script] = path.match(/^\.(\w+\.js)$/) ?? [];
   if (script && (answer?.status ?? 404) === 404) return getFile(registration.scope + script);
@@ -131,7 +137,6 @@ async function ask(id, path, request) {
     "content-type": `${type}; charset=utf-8`,
     "cache-control": "no-store",
     "x-synod-name": encodeURIComponent(name),
-    "x-synod-open": String(Boolean(answer)),
   };
   return new Response(text, { status, headers });
 }

@@ -179,11 +179,14 @@ pub fn assert_contains(files: &Files, name: &str, text: &str) {
     assert!(contents.contains(text), "{name} lacks {text}: {contents}");
 }
 
-/// Discards the browser's complaints about failed requests, which are expected offline.
+/// Discards the browser's complaints about failed requests, which are expected offline. A response
+/// with an error status is not among them: the studio asks for no page that it cannot serve.
 pub async fn discard_network_errors(browser: &mut Browser) {
     let exceptions = browser.eval("window.errors ?? []").await;
     assert_eq!(exceptions, json!([]));
-    browser.take_errors().await;
+    let mut errors = browser.take_errors().await;
+    errors.retain(|error| error.contains("responded with a status"));
+    assert!(errors.is_empty(), "{errors:#?}");
 }
 
 /// An empty lesson gets a title, a slide and an animation. Its website has the same bytes as that
@@ -350,7 +353,6 @@ pub async fn exports_a_draft_during_a_search(browser: &mut Browser) {
     editor.wait_for_text("dialog .search", "has searched").await;
     editor.click_control("Stop").await;
     editor.wait_for_text(".checks", "Not fully checked").await;
-    discard_network_errors(browser).await;
 }
 
 /// The presenter view has the notes that have just been typed, and leads back to the editor.
@@ -405,7 +407,6 @@ pub async fn keeps_a_lesson_in_a_folder(browser: &mut Browser) {
     editor.wait_for_text(".problem", "no room left").await;
     editor.wait_for_text(".saved", "Draft kept").await;
     editor.wait_for_slide_text("h1", "Theirs").await;
-    discard_network_errors(browser).await;
 }
 
 /// A link opens a lesson with scripts of its own. They run neither at once nor when the stored
@@ -501,7 +502,10 @@ pub async fn closed_lesson_links_back(browser: &mut Browser) {
     let again = browser.eval(&format!("{link}.href")).await;
     browser.open(again.as_str().expect("it is a link")).await;
     wait_for_slide(browser, EXAMPLE_TITLE).await;
-    discard_network_errors(browser).await;
+    // The scenario itself has asked for the closed lesson.
+    let mut errors = browser.take_errors().await;
+    errors.retain(|error| !error.contains("/.editor"));
+    assert!(errors.is_empty(), "{errors:#?}");
 }
 
 /// Ctrl+Shift+R loads the page without its service worker.
@@ -572,7 +576,23 @@ pub async fn reopens_beside_a_presenter_window(browser: &mut Browser) {
                          held.length === 1 && held[0].name.startsWith('synod-live'))";
     browser.wait_for(is_taken_over).await;
     change_title(open_listed_lesson(browser).await, "Mine again").await;
-    discard_network_errors(browser).await;
+}
+
+/// A page that the browser keeps for Back holds no lock, and opens its lesson again on its return.
+pub async fn releases_the_lesson_of_a_cached_page(browser: &mut Browser) {
+    let (_host, editor) = begin_lesson(browser, "#new").await;
+    editor.replace_text(TITLE, "Just typed").await;
+    editor.leave_frame().await;
+    // Whether a browser really keeps a page depends on what the page is doing at that moment.
+    let send =
+        |name| format!("dispatchEvent(new PageTransitionEvent('{name}', {{ persisted: true }}))");
+    browser.eval(&send("pagehide")).await;
+    let is_free = "navigator.locks.query().then(({ held }) => !held.length)";
+    browser.wait_for(is_free).await;
+
+    let show = format!("(setTimeout(() => {}), true)", send("pageshow"));
+    browser.eval(&show).await;
+    wait_for_slide(browser, "Just typed").await;
 }
 
 /// An export and every way out of the lesson get a text that has only just been typed.
@@ -594,7 +614,6 @@ pub async fn keeps_what_has_just_been_typed(browser: &mut Browser) {
     editor.replace_text(TITLE, "Third draft").await;
     let editor = open_lesson_at(browser, &address).await;
     editor.wait_for_slide_text("h1", "Third draft").await;
-    discard_network_errors(browser).await;
 }
 
 /// While a text cannot be stored, nothing claims that it is, even on another slide. It is there

@@ -22,6 +22,7 @@ in_engine! { chromium, CHROMIUM:
     journeys::survives_a_forced_reload,
     journeys::saves_a_copy_with_full_storage,
     journeys::reopens_beside_a_presenter_window,
+    journeys::releases_the_lesson_of_a_cached_page,
     journeys::keeps_what_has_just_been_typed,
     journeys::keeps_a_refused_text,
     journeys::removes_the_drafts_of_a_lesson,

@@ -154,7 +154,6 @@ pub async fn removed_lesson_is_not_shown_as_saved(browser: &mut Browser) {
     let copy = export_sources(editor).await;
     assert_contains(&copy, "content/deck.toml", EXAMPLE_TITLE);
     assert_eq!(editor.eval(&with_lessons("count()")).await, 0);
-    discard_network_errors(browser).await;
 }
 
 /// The date in the list is that of the last edit, also if the lesson keeps its title.
