@@ -9,7 +9,6 @@ import { DO, KEYS } from "../reader/actions.js";
 import { find, make } from "../make.js";
 import { panel } from "../reader/panels.js";
 import { say } from "../reader/say.js";
-import { toggleTab } from "../reader/tabs.js";
 import { tellTalk } from "../reader/talk.js";
 
 /**
@@ -58,8 +57,6 @@ export function startCommands(run, links, { canReset, isRuleOpen }) {
     seed: () => run.again(),
     story: () => run.tell(),
     speed: () => run.faster(),
-    toggleSteps: () => toggleTab("steps"),
-    diagram: () => toggleTab("lanes"),
     link() {
       const hash = links.current();
       const words = word("address_links");
@@ -87,8 +84,8 @@ export function startCommands(run, links, { canReset, isRuleOpen }) {
     -1,
     0,
     ["play", "P D", word("key_play")],
-    ["toggleSteps", "E", word("story")],
-    ["diagram", "L", word("same_as_diagram")],
+    ["steps", "E", word("story")],
+    ["lanes", "L", word("same_as_diagram")],
     ["rule", "C", word("key_rule")],
     ["knows", "K", word("key_knows")],
     ["undo", "Z", word("key_undo")],

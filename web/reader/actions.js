@@ -7,6 +7,12 @@ import { word } from "../words.js";
  */
 export const DO = {};
 
+/**
+ * What the key of an action does, where that differs from its control: a tab's key also closes it.
+ * @type {Record<string, () => void>}
+ */
+export const DO_BY_KEY = {};
+
 /** Whether the page is written from right to left, so that the next slide is on the left. */
 export const isRightToLeft = globalThis.document?.dir === "rtl";
 /** The arrow keys that lead on and back. */

@@ -3,7 +3,7 @@ import { boxOf, find, findAll } from "../make.js";
 import { keyName, press } from "../keyboard.js";
 import { isLeaving, keep, takeKept } from "../pressed.js";
 import { fill, word } from "../words.js";
-import { actionOf, DO } from "./actions.js";
+import { actionOf, DO, DO_BY_KEY } from "./actions.js";
 import { jump } from "./go.js";
 import { say } from "./say.js";
 import { liftCurtain } from "./screen.js";
@@ -105,5 +105,5 @@ export function onKey(event) {
 
   // The audience first sees the rest of a long slide.
   if (isSpeaking && (action === "next" ? scrollDown() : scrollUp())) shareScrolling();
-  else DO[action]();
+  else (DO_BY_KEY[action] ?? DO[action])();
 }

@@ -6,7 +6,7 @@ import { boxOf, find, findAll } from "../make.js";
 import { isLeaving } from "../pressed.js";
 import { root } from "../root.js";
 import { stored } from "../stored.js";
-import { BACK, DO, ON } from "./actions.js";
+import { BACK, DO, DO_BY_KEY, ON } from "./actions.js";
 import { HEAR, inTalk, tellTalk } from "./talk.js";
 
 /** The value of `data-tab` while the panel is closed. */
@@ -36,9 +36,6 @@ export function chosen() {
   const { tab = CLOSED } = root.dataset;
   return tab === CLOSED || names().includes(tab) ? tab : defaultTab();
 }
-
-/** Shows a tab, or closes the panel if it already does. @param {string} name */
-export const toggleTab = (name) => DO[chosen() === name ? "closePanel" : name]?.();
 
 /**
  * Scrolls a part of a panel into view, without scrolling anything else.
@@ -181,7 +178,10 @@ export function startTabs(draw, startSummary) {
     tellTalk({ tab: name });
   };
 
-  for (const name of names()) DO[name] = () => choose(name);
+  for (const name of names()) {
+    DO[name] = () => choose(name);
+    DO_BY_KEY[name] = () => choose(chosen() === name ? closedAs : name);
+  }
   DO.rule = () => {
     if (!find("#rule")) DO.code?.();
     else if (showsRule()) choose(opensRule ? NO_RULE : CLOSED);

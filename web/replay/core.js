@@ -21,10 +21,10 @@ import { find } from "../make.js";
 import { addressKeeper } from "../player/address.js";
 import { clockOf } from "../player/clock.js";
 import { followLinks, share } from "../player/links.js";
-import { DO } from "../reader/actions.js";
+import { DO, DO_BY_KEY } from "../reader/actions.js";
 import { pressKept } from "../reader/keys.js";
 import { start } from "../reader/start.js";
-import { chosen, startTabs, toggleTab } from "../reader/tabs.js";
+import { chosen, startTabs } from "../reader/tabs.js";
 import { decodeFilm } from "./film.js";
 import { linksOf } from "./links.js";
 import { Page } from "./page.js";
@@ -57,8 +57,9 @@ function startReplayer() {
     run.afterClick(() => openInSimulator({ run: links.current(), speed: run.speed, view }));
   DO.simulate = () => simulate(0);
   DO.knows = () => simulate(1);
-  DO.diagram = () => {
-    toggleTab("lanes");
+  const toggleDiagram = DO_BY_KEY.lanes;
+  DO_BY_KEY.lanes = () => {
+    toggleDiagram?.();
     if (chosen() === "lanes" && run.isOwn()) DO.simulate();
   };
 }
