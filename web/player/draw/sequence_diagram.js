@@ -391,9 +391,14 @@ class DiagramPainter {
     }));
 
     const air = Math.trunc(letter / LABEL_MARGIN_DIVISOR);
-    const free = places.find((place) => !this.#taken.some((other) => overlaps(place, other, air)));
+    const free = places.filter((place) => !this.#taken.some((it) => overlaps(place, it, air)));
+    // On the line of an actor, it could cover an event, now or later.
+    const isOnLine = (/** @type {Box} */ place) => this.#across.some((across) => {
+      const point = { ...place, [this.#isDown ? "x" : "y"]: across, width: 0, height: 0 };
+      return overlaps(place, point, EVENT_RADIUS);
+    });
 
-    const place = free || places[0];
+    const place = free.find((it) => !isOnLine(it)) ?? free[0] ?? places[0];
     this.#taken.push(place);
     return [place.x, place.y];
   }

@@ -367,12 +367,27 @@ impl<'a> SequencePainter<'a> {
                     .next()
                     .is_none()
             })
-            .min_by_key(|&area| overlapping(area, &arrow_points, margin).count());
+            .min_by_key(|&area| {
+                let n_arrow_points = overlapping(area, &arrow_points, margin).count();
+                (self.is_on_lifeline(area), n_arrow_points)
+            });
 
         // If every position covers a label, the preferred one is used anyway.
         let area = free.unwrap_or(candidates[0]);
         self.label_rects.push(area);
         area.centre()
+    }
+
+    /// Returns whether a label could cover an event, now or later.
+    fn is_on_lifeline(&self, area: Rect) -> bool {
+        let along = self.axis.direction.along(area.centre());
+        self.picture.cast().actors().any(|actor| {
+            let point = self
+                .axis
+                .direction
+                .point(along, self.lifeline_offset(actor));
+            area.overlaps(Rect::from_point(point), EVENT_RADIUS)
+        })
     }
 
     /// Returns points along the arrows that labels keep off, but not on the one with these ends.
