@@ -20,7 +20,7 @@
 #    `synod-slides` yourself, with your second factor. For each of the six, add this workflow with
 #    the environment `release` as a trusted publisher, and allow `npm publish`.
 # 6. Add the site's URL and the package commands to the README, and remove the notes about
-#    unpublished releases from docs/install.md and docs/publishing.md.
+#    unpublished releases from it, docs/install.md and docs/publishing.md.
 name: release
 on:
   push:

@@ -175,8 +175,7 @@ fn play_and_search(program: &Program, rng: &mut SeededRng) {
     }
 }
 
-/// Regression test from a run of ten million texts: the checker failed to count a message with an
-/// ever-growing number of copies in flight.
+/// Each `tick` sends two more, so the number of copies in flight has no bound.
 #[test]
 fn a_message_under_way_any_number_of_times_is_counted() {
     let text = "role client\n    sent = no or yes\n    action ask by hand\n        when sent = no\n        sent = yes\n        send tick() to self\n    on tick() from c\n        send tick() to self\n        send tick() to self\n";

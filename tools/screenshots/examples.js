@@ -121,7 +121,7 @@ export async function captureScenes(sandbox, camera) {
 
 /** @type {(sandbox: Sandbox, camera: Camera) => Promise<void>} */
 export async function captureTable(sandbox, camera) {
-  writeExamples(sandbox, "decks.md", ["# Decks", "```sh"], sandbox.folder);
+  writeExamples(sandbox, "introduction.md", ["## Slides from a table", "```sh"], sandbox.folder);
   sandbox.run(["build", "talk.tsv", "--out", "talk"]);
   const { href } = pathToFileURL(join(sandbox.folder, "talk/2.html"));
   const page = await camera.open(href, 1280, 720, 0.5);

@@ -12,7 +12,8 @@
 //! | render | `render`    | a [`Site`], with the bytes of every page                   |
 //!
 //! Storyboards are lazy: they compute a layout or a frame when a page first asks for it. So most of
-//! the work of drawing, and all painting of SVG, happens during the render stage.
+//! the work of drawing, and all painting of SVG, happens during the render stage. So does baking,
+//! which turns the runs of a slide into its film; `bake_cache` keeps those for the next build.
 //!
 //! An error does not end a stage. If `scenes.toml` misspells a role and row 7 names a missing
 //! image, the author learns of both at once. Only the searches are skipped then, because they can

@@ -1,5 +1,5 @@
 //! Turns the public texts of a deck into an index, and the indexes of one or more decks into the
-//! page that searches them. `web/search/` has its script.
+//! page that searches them. `web/course/search.js` is its script.
 
 use crate::page::context::PageHead;
 use crate::page::csp::{FinishedPage, POLICY_PLACEHOLDER, insert_csp};

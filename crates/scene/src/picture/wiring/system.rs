@@ -47,6 +47,7 @@ impl System {
 
         let graph = RoleGraph::new(scene, wires, deck);
         let options = &scene.options;
+        // In these cases, the roles stand in a row, each in a lane of its own.
         let needs_lanes = scene.cast.n_roles() == 1
             || !options.hidden_roles.is_empty()
             || !options.outlined_roles.is_empty();

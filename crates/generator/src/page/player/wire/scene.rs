@@ -1,9 +1,9 @@
 //! A whole scene as its page carries it: the JSON in its element `#scene`.
 //!
-//! A reader may click anybody at any time, so a page cannot carry finished runs. It carries what
-//! determines them, and the player simulates them again. For slide 15 of the Paxos deck, that is
-//! the rules of Paxos as data, a cast of four, the story's clicks and delays, the random numbers
-//! that time all other messages, and the places in the picture where labels may go.
+//! A page that is not baked carries no finished runs. It carries what determines them, and the
+//! player simulates them again. For slide 23 of the Paxos deck, that is the rules of Paxos as data,
+//! the cast, the story's clicks and delays, the random numbers that time all other messages, and
+//! the places in the picture where labels may go.
 //!
 //! Small records are written as arrays, because every page repeats them. A version of a homework
 //! becomes `[permutation, dead, start, fingerprint]`; the player gives these their names again.
