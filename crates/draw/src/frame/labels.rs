@@ -166,12 +166,12 @@ impl Placer<'_> {
         best.map(|place| self.move_towards_arc(place, wires))
     }
 
-    /// Lists the positions for a label along a wire, apart from its two ends. Without a protocol,
-    /// arrows are crowded, so a label may also hang on one that is not level.
+    /// Lists the positions for a label along a wire, apart from its two ends. Arrows may be
+    /// crowded, so a label may also hang on one that is not level.
     fn list_positions(&self, samples: &[Point], size: Size) -> impl Iterator<Item = WirePosition> {
         let steps = 1..samples.len() - 1;
         let along = samples[samples.len() - 1] - samples[0];
-        let may_hang = self.picture.is_scripted() && 3 * along.y.abs() > along.x.abs();
+        let may_hang = 3 * along.y.abs() > along.x.abs();
         let flag_steps = if may_hang { steps.clone() } else { 0..0 };
         steps
             .flat_map(move |step| positions_at_step(samples, step, size))
@@ -319,8 +319,7 @@ impl Placer<'_> {
         total
     }
 
-    /// Returns what it costs that a label could be taken for that of another arrow. With a
-    /// protocol, a picture has too few kinds of message for that, unless they share a wire.
+    /// Returns what it costs that a label could be taken for that of another arrow.
     fn cost_of_ambiguity(
         &self,
         position: &WirePosition,
@@ -328,9 +327,6 @@ impl Placer<'_> {
         copies: &[usize],
         wires: &[Polyline],
     ) -> i32 {
-        if !self.picture.is_scripted() && !self.shares_wire(copies[0]) {
-            return 0;
-        }
         let area = position.area;
         let mut total = 0;
         if position.is_beside_wire && self.occupied.count_faint_lines(area) > 0 {

@@ -145,17 +145,10 @@ impl Placer<'_> {
     /// Returns whether a message is on its way beside another. Unless the label of its copy is in
     /// such a place, too, it would be taken for a second one of that other kind.
     fn is_on_shared_wire(&self, index: usize) -> bool {
-        !self.moment.flights[index].status.is_at_receiver() && self.shares_wire(index)
-    }
-
-    /// Returns whether another message with an arrow takes the same way.
-    pub(super) fn shares_wire(&self, index: usize) -> bool {
         let flights = self.moment.flights;
         let arrows = flights.iter().filter(|other| other.weight != Weight::Aside);
-        arrows
-            .filter(|other| other.has_same_way(&flights[index]))
-            .count()
-            > 1
+        let on_wire = arrows.filter(|other| other.has_same_way(&flights[index]));
+        !flights[index].status.is_at_receiver() && on_wire.count() > 1
     }
 
     /// Returns whether a message is a lost copy on an arc, for which the label of another copy
