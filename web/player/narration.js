@@ -19,6 +19,8 @@ export class Narration {
   #isKept = this.#isLong || this.isWithoutStories;
   /** Whether the caption has a line of its own that says what to do. */
   #hasInstruction = !this.#isKept && !!find("small", this.#status);
+  /** Otherwise it introduces the story, if there is one, and may be false of any other run. */
+  #isInstruction = this.#hasInstruction || !find("#told");
   /** Whether the caption may ask the reader for a click. */
   givesInstructions = this.#isLong || !!find("small", this.#status);
   /** What remains of the caption during a run. */
@@ -63,13 +65,13 @@ export class Narration {
   }
 
   /**
-   * Shows a sentence. Screen readers read the same one only once. While the caption `isPending`, it
-   * stays below it; in a story, only its instruction does.
-   * @type {(sentence: (string | Node)[], how?: { isPending?: boolean, isStory?: boolean }) => void}
+   * Shows a sentence. Screen readers read the same one only once. While the caption's instruction
+   * `isPending`, it stays below it.
+   * @type {(sentence: (string | Node)[], isPending?: boolean) => void}
    */
-  tell(sentence, { isPending, isStory } = {}) {
+  tell(sentence, isPending) {
     const status = this.#status;
-    const stays = this.#isKept || (isPending && (this.#hasInstruction || !isStory));
+    const stays = this.#isKept || (isPending && this.#isInstruction);
     this.#instruction.hidden = !stays;
     if (!this.#band.matches(".running")) this.#begin();
 

@@ -55,9 +55,8 @@ export class StoryText {
     else if (line.kind === "opening") narration.showCaption();
     else if (this.#isSilent(line)) narration.announce(plainText(line), line.note);
     else {
-      const isPending = line.asks.followsCaption;
       const nodes = renderLine(this.#scene, line, run.shownMoment().world);
-      narration.tell(nodes, { isPending, isStory: !!story });
+      narration.tell(nodes, line.asks.followsCaption);
     }
 
     // The sentence that broke a claim stays above the later ones, while the picture has its marks.

@@ -34,5 +34,5 @@ export function drawText(narration, run) {
   const remark = note ? [" ", make("small", {}, note)] : [];
   const isPending = line.followsCaption && !run.navigation.runBeforeStory();
   const { childNodes } = sentence.cloneNode(true);
-  narration.tell([...childNodes, ...remark], { isPending, isStory: !isOwn });
+  narration.tell([...childNodes, ...remark], isPending);
 }

@@ -1,6 +1,7 @@
 //! Does what the captions of the Paxos deck tell readers to do.
 
-use crate::fixtures::find_scene;
+use crate::fixtures::{find_scene, open_scene};
+use crate::player::faults::choose_menu_item;
 use crate::player::runs::{
     actor_element_script, click_actor, click_element, open_slide, open_slide_in,
 };
@@ -239,6 +240,16 @@ pub async fn answered_question_does_not_return(browser: &mut Browser) {
         browser.click("[data-offer=retry]").await;
         browser.find_element(".guess.waiting").await;
     }
+}
+
+/// A short caption may state facts of the story, such as who is down.
+pub async fn caption_of_a_story_goes_in_the_readers_run(browser: &mut Browser) {
+    open_scene(browser, "raft/forgets", 0).await;
+    click_element(browser, "document.querySelector('.else')").await;
+    choose_menu_item(browser, "crash").await;
+    let shows = "((text) => text.includes('crashes') && !text.includes('only in memory'))(
+        document.querySelector('.said').innerText)";
+    browser.wait_for(shows).await;
 }
 
 /// Both players write the deck's name for `none`, and the number that a label treats as that.
