@@ -5,6 +5,7 @@ import test from "node:test";
 import { findForward } from "../../web/player/controls/forward.js";
 import { readingMs } from "../../web/player/playback/pace.js";
 import { fragment, fromFragment } from "../../web/player/simulation/link.js";
+import { endsLikeStory } from "../../web/player/source/ends_like_story.js";
 import {
   action, actor, binary, everyone, onMessage, register, registerOf, role, say, send, set, text,
 } from "./program.mjs";
@@ -316,6 +317,41 @@ test("a click takes an ordinary action before a timeout, unlike a bare click", (
   const { acts, signed } = clicked.offers();
   assert.deepEqual([acts, signed], [[["act"]], []]);
   assert.equal(clicked.sentence().note, "More clicks would only bring more of the same.");
+});
+
+/** Clicks a server that can tick up to a limit, until the run ends, but at most 20 times. */
+function tickUntilEnding(limit, ...rules) {
+  const tick = action("tick", true)([binary("Less", register(0), limit)], [increment]);
+  const roles = [{ ...SERVER, rules: [...rules, tick] }];
+  const run = start({ drive: "step", program: { roles }, cast: [1] });
+  for (let nClicks = 0; nClicks < 20 && !run.hasEnded(); nClicks += 1) {
+    run.click(move("act", 0));
+    play(run);
+  }
+  return run;
+}
+
+test("a run does not end while repeating an action would still bring something new", () => {
+  const isTime = binary("Equal", register(0), 7);
+  const commit = action("commit", false)([isTime], [increment, say("Done.")]);
+  assert.ok(wordsOf(tickUntilEnding(8, commit)).includes("Done."));
+});
+
+test("more of the same is only promised if all that can follow has been tried", () => {
+  assert.match(tickUntilEnding(8).sentence().note, /more of the same/);
+  assert.match(tickUntilEnding(1000).sentence().note, /^To go on/);
+});
+
+test("a run that ends like the story, but after a crash, does not answer its question", () => {
+  const told = [STORY[0].slice(0, 1), STORY[1].slice(0, 2), beats(3000), true];
+  for (const faults of [[], ["kill", "restart"]]) {
+    const one = scene({ told, faults });
+    const run = startRun(one);
+    const clicks = [...faults.map((what, nth) => click(1 + nth, what, 1)), click(5, "act", 0)];
+    run.replay(clicks);
+    play(run);
+    assert.equal(endsLikeStory(one, run, one.stories[0]), !faults.length);
+  }
 });
 
 test("the ▶ starts nothing new once the client has its reply", () => {

@@ -2,7 +2,9 @@
  * Finds out whether clicking an actor gets a run any further, by trying it.
  *
  * A token that is passed round a ring leads on until it would be back where it began. A sender that
- * counts its retries never repeats a state, so an action also wears out.
+ * counts its retries never repeats a state, so an action also wears out. That is only a guess: a
+ * clock may have to tick many times before a write commits. So a run does not end before a search
+ * has looked further.
  *
  * @import { Actor, Happening, Move, Scene, Timeline } from "../types.js"
  * @import { PlayedRun } from "../playback/source.js"
@@ -11,14 +13,18 @@ import { WORK_MAX } from "../playback/source.js";
 import { attempt } from "../simulation/evaluate.js";
 import { isAction } from "../simulation/moves.js";
 import { activitiesOf } from "../simulation/offers.js";
+import { changedRegisters } from "../simulation/subject.js";
 import { hashWorld, playRun } from "../simulation/timeline.js";
 import { isBeginning, isByHand } from "../simulation/world.js";
 import { moveFor } from "./clicks.js";
+import { conclusionAt } from "./conclusion.js";
 
 /** How often an actor is led to an action with the very same sentence, and to one action at all. */
 const [SAME_SENTENCES_MAX, SAME_ACTIONS_MAX] = [8, 12];
 /** An action by hand is a choice that no protocol needs to repeat, so it wears out sooner. */
 const BY_HAND_WEAR = 2;
+/** How many moves the search tries. The page waits for it. */
+const SEARCHED_MOVES_MAX = 50;
 
 /** @type {WeakMap<Timeline, Map<Actor, boolean>>} */
 const ANSWERS = new WeakMap();
@@ -79,6 +85,39 @@ function hasNewMove(scene, run, me) {
     const isNew = isFirstExchange || opensChoice || !seen.has(hashActors(played.world));
     return isNew && (activity === "handle" || !isWornOut);
   });
+}
+
+/**
+ * Whether any series of actions at the end of a run brings news: a verdict, a judge's last word, or
+ * a change by a rule that its actor has not run before. Undefined if there are too many to try.
+ * @type {(scene: Scene, start: PlayedRun) => boolean | undefined}
+ */
+export function canBringNews(scene, start) {
+  const { events, verdict } = start.played;
+  /** @param {Happening} event */
+  const isNews = (event) => event.rule !== undefined && changedRegisters(event).length > 0 &&
+    !events.some(({ me, rule }) => me === event.me && rule === event.rule);
+  const visible = scene.actors.filter(({ role }) => !scene.hidden.includes(role));
+
+  // A map also iterates over the entries that are added meanwhile, so this is breadth-first.
+  const reached = new Map([[hashActors(start.played.world), start]]);
+  let nTried = 0;
+  for (const run of reached.values()) {
+    const moment = run.played.at(Infinity);
+    const moves = visible.flatMap((me) =>
+      activitiesOf(scene, moment, me).all.map((activity) => moveFor(scene, moment, me, activity)));
+    for (const move of moves) {
+      nTried += 1;
+      if (nTried > SEARCHED_MOVES_MAX) return undefined;
+      const next = extendRun(scene, run, move);
+      const end = next.played.at(Infinity);
+      if (next.played.verdict?.at !== verdict?.at || conclusionAt(scene, end)?.isFinal) return true;
+      if (end.past.slice(moment.past.length).some(isNews)) return true;
+      const state = hashActors(end.world);
+      if (!reached.has(state)) reached.set(state, next);
+    }
+  }
+  return false;
 }
 
 /** @param {Happening["world"]} world */

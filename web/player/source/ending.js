@@ -7,13 +7,13 @@
  * @typedef {{ words: string, event?: Happening, note?: string }} LastWords
  */
 import { fill, word } from "../../words.js";
-import { joined, spoken } from "../simulation/evaluate.js";
+import { attempt, joined, spoken } from "../simulation/evaluate.js";
 import { isGame } from "../simulation/offers.js";
 import { saysSuccess } from "../simulation/sign.js";
 import { capitalized, nameInSentence, unticked } from "../simulation/story.js";
 import { heldIn } from "../simulation/timeline.js";
 import { verdictOf } from "../simulation/verdict.js";
-import { leadsOn } from "./circles.js";
+import { canBringNews, leadsOn } from "./circles.js";
 import { outdates } from "./commentary.js";
 import { conclusionAt } from "./conclusion.js";
 import { weighEvents } from "./milestones.js";
@@ -79,7 +79,11 @@ function lookAhead(scene, run, moment) {
   const hasFailure = moment.world.actors.some(({ alive, apart }) => !alive || apart);
   const rescuer = hasFailure && hidden.find(({ outside }) => !outside);
   if (rescuer) return { goesOn, why: fill(word("up_to_hidden"), { who: rescuer.name }) };
-  return { goesOn, why: visible.length ? word("clicks_repeat") : undefined };
+  if (goesOn || !visible.length) return { goesOn };
+
+  const hasNews = attempt(() => canBringNews(scene, run), () => undefined);
+  if (hasNews) return { goesOn: true };
+  return { goesOn, why: hasNews === false ? word("clicks_repeat") : word("click_a_ring") };
 }
 
 /**
