@@ -111,7 +111,8 @@ export default [
     // `tests/scripts/source.test.mjs` checks that these modules do not bring in the evaluator.
     files: ["web/player/playback/**"],
     rules: forbidImports({
-      regex: String.raw`^(?!\./|\.\./(page_run|simulation/(moves|story_timing|strike))\.js$)`,
+      regex: String.raw`^(?!\./|\.\./(page_run|simulation/(moves|story_timing|strike))\.js$)` +
+        String.raw`(?!\.\./source/narrator_constants\.js$)`,
       message: "Playback knows neither the page nor a protocol. Ask the source.",
     }),
   },

@@ -93,5 +93,6 @@ test("playback imports neither the evaluator nor any text, not even indirectly",
     "player/simulation/moves.js",
     "player/simulation/story_timing.js",
     "player/simulation/strike.js",
+    "player/source/narrator_constants.js",
   ]);
 });

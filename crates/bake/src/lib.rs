@@ -22,7 +22,7 @@
 //!
 //! 1. [`tree`] finds these runs, or else the [`obstacle`] for which the scene keeps the simulator.
 //!    It asks `clicks` what a click does, and `moments` when to try it.
-//! 2. `narrator` gives each of the reader's runs its sentences and its ending.
+//! 2. [`narrator`] gives each of the reader's runs its sentences and its ending.
 //! 3. [`shots`] cuts each run into shots, during which only messages move, and has the package
 //!    `draw` paint them. The result is a [`film::Film`].
 //!
@@ -36,7 +36,7 @@
 mod clicks;
 pub mod film;
 mod moments;
-mod narrator;
+pub mod narrator;
 pub mod obstacle;
 mod recording;
 pub mod shots;

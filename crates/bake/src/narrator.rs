@@ -15,6 +15,9 @@
 //!
 //! The run slows down until each sentence has been read, so a sentence costs time, but no sentence
 //! is ever cut short. When the run rests, the protocol's judge says what has come of it.
+//!
+//! The simulator's narrator uses the same constants. The test `script_types` writes them to
+//! `web/player/source/narrator_constants.js`.
 
 use crate::recording::Recording;
 use protocol::format::actor_display_name;
@@ -29,17 +32,18 @@ use simulation::world::{Envelope, Step, World, is_queued_on_arrival};
 use story::sentences::{describe_event, describe_idle_arrival};
 use words::capitalize_sentences;
 
-/// How long it takes to read a word, and the shortest time for a sentence, in milliseconds.
-const WORD_MS: u32 = 200;
-const SENTENCE_MS_MIN: u32 = 1500;
+/// How long it takes to read a word, in milliseconds.
+pub const WORD_MS: u32 = 200;
+/// The shortest time for a sentence, in milliseconds.
+pub const SENTENCE_MS_MIN: u32 = 1500;
 /// The most words of a click's sentence together with that of its result.
-const WORDS_MAX: usize = 24;
+pub const WORDS_MAX: usize = 24;
 /// Fewer events than this after the last reply are told one by one, rather than summed up.
-const SUMMED_UP_MIN: usize = 6;
+pub const SUMMED_UP_MIN: usize = 6;
 /// So are those that are over within this time, in milliseconds.
-const SUMMED_UP_MS_MIN: u32 = 3000;
+pub const SUMMED_UP_MS_MIN: u32 = 3000;
 /// The signs with which a protocol marks its important sentences.
-const SIGNS: [char; 3] = ['✓', '✕', '⇐'];
+pub const SIGNS: [char; 3] = ['✓', '✕', '⇐'];
 
 /// What the slide says from some time on.
 #[derive(Clone, Debug)]

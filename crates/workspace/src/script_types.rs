@@ -1,13 +1,15 @@
 //! Generates `web/api.d.ts`, the scripts' view of our requests, responses and scenes, from the
-//! Rust types, and `web/diagram_kinds.js` from the table of diagrams.
+//! Rust types. The scripts also get the table of diagrams and the narrator's constants this way.
 
 #![expect(
     clippy::disallowed_methods,
     reason = "this test updates generated files"
 )]
 
+use bake::narrator;
 use generator::page::player::wire;
 use scene::diagram::KINDS;
+use serde_json::json;
 use std::any::TypeId;
 use std::collections::BTreeMap;
 use std::{env, fs};
@@ -112,6 +114,23 @@ fn the_kinds_of_diagrams_in_the_scripts_are_up_to_date() {
     let generated =
         format!("{summary}\n{HEADER}\n{kind}\nexport const DIAGRAM_KINDS = [\n{rows}];\n");
     assert_up_to_date("diagram_kinds.js", &generated);
+}
+
+#[test]
+fn the_constants_of_the_narrator_in_the_scripts_are_up_to_date() {
+    let constants = [
+        ("WORD_MS", json!(narrator::WORD_MS)),
+        ("SENTENCE_MS_MIN", json!(narrator::SENTENCE_MS_MIN)),
+        ("WORDS_MAX", json!(narrator::WORDS_MAX)),
+        ("SUMMED_UP_MIN", json!(narrator::SUMMED_UP_MIN)),
+        ("SUMMED_UP_MS_MIN", json!(narrator::SUMMED_UP_MS_MIN)),
+        ("SIGNS", json!(narrator::SIGNS)),
+    ];
+    let lines = constants.map(|(name, value)| format!("export const {name} = {value};\n"));
+    let summary =
+        "/** The constants of both narrators. crates/bake/src/narrator.rs explains them. */";
+    let generated = format!("{summary}\n{HEADER}\n{}", lines.concat());
+    assert_up_to_date("player/source/narrator_constants.js", &generated);
 }
 
 fn assert_up_to_date(file: &str, generated: &str) {

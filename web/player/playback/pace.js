@@ -9,9 +9,8 @@
  * @property {number} place the time of the run that decides which sentence is shown
  * @property {number} readMs for how long that sentence has been shown
  */
+import { SENTENCE_MS_MIN, WORD_MS } from "../source/narrator_constants.js";
 
-/** How long it takes to read a word, and the shortest time for a sentence, in milliseconds. */
-const [WORD_MS, SENTENCE_MS_MIN] = [200, 1500];
 /** The pace of a run in which little happens, in its own milliseconds per real one. */
 export const FAST_PACE = 4;
 /** How long a run keeps its normal pace after a click, in its own milliseconds. */

@@ -22,13 +22,10 @@ import { saysFailure } from "../simulation/sign.js";
 import { changedRegisters } from "../simulation/subject.js";
 import { conclusionAt } from "./conclusion.js";
 import { chooseMilestones, isAdoption, WEIGHT, wordingOf } from "./milestones.js";
+import { SUMMED_UP_MIN, SUMMED_UP_MS_MIN } from "./narrator_constants.js";
 
 /** How often an actor's sentence occurs before it counts as routine, apart from its numbers. */
 const REPEATS_MAX = 2;
-/** Fewer events than this are told one by one, rather than summed up. */
-const SUMMED_UP_MIN = 6;
-/** So are those that are over within this time, in milliseconds of the run. */
-const SUMMED_UP_MS_MIN = 3000;
 /** How long a status has to hold, in milliseconds of the run. Timeouts pass faster than that. */
 const STATUS_MS_MIN = 8000;
 

@@ -20,6 +20,7 @@ import { saysSuccess } from "../simulation/sign.js";
 import { describeIdleArrival, sentenceOf } from "../simulation/story.js";
 import { changedRegisters } from "../simulation/subject.js";
 import { judgementsAt } from "../simulation/verdict.js";
+import { SIGNS } from "./narrator_constants.js";
 
 /** With its ending, a run has at most twelve steps after a click. */
 export const MILESTONES_MAX = 11;
@@ -36,7 +37,7 @@ const ADOPTIONS_MAX = 5;
 export const WEIGHT = { none: 0, visible: 1, broadcast: 2, signed: 3, reply: 4, verdict: 5 };
 
 /** The sign with which a sentence begins, if any. @param {string} words */
-const signOf = (words) => /^[✓✕⇐]/.exec(words)?.[0];
+const signOf = (words) => SIGNS.find((sign) => words.startsWith(sign));
 
 /**
  * Whether an actor gives up its own value for another's. That is never routine, and nothing else in

@@ -16,10 +16,9 @@ import { isTold, storyOf } from "../simulation/story_timing.js";
 import { comment, outdates } from "./commentary.js";
 import { endingOf, lastTrueSentence } from "./ending.js";
 import { WEIGHT, weighEvents } from "./milestones.js";
+import { WORDS_MAX } from "./narrator_constants.js";
 import { findStall, hintAtRest } from "./repairs.js";
 
-/** The most words of a click's sentence together with that of its result. */
-const WORDS_MAX = 24;
 /** The kinds of sentences that get a step of their own where actors act by themselves. */
 const STEP_KINDS = ["click", "milestone", "reply", "summary"];
 
