@@ -1,4 +1,5 @@
-//! Compares every baked run with the simulator, through `player/baked.mjs`.
+//! Compares every baked run with the simulator, through `player/baked.mjs`, and the controls of the
+//! two players, through `player/navigation.mjs`.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -17,6 +18,13 @@ fn links_of_baked_runs_give_the_simulator_the_same_values_and_endings() {
     let (baked, simulated) = (shipped_output_dir(false), simulated_output_dir(false));
     let n_runs = compare_runs(baked, simulated, &["--waits"]);
     assert!(n_runs > 200, "{n_runs}");
+}
+
+#[test]
+#[cfg_attr(not(feature = "tools"), ignore = "needs Node.js: tests/run")]
+fn keys_and_clicks_do_the_same_in_both_players() {
+    let (baked, simulated) = (shipped_output_dir(false), simulated_output_dir(false));
+    run_script("navigation.mjs", baked, simulated, &[]);
 }
 
 #[test]
@@ -62,18 +70,20 @@ fn bake_and_compare(folder: &Path) -> usize {
 }
 
 fn compare_runs(baked: &Path, simulated: &Path, options: &[&str]) -> usize {
+    let count = run_script("baked.mjs", baked, simulated, options);
+    count.trim().parse().expect("it prints a number")
+}
+
+/// Runs a script on the two builds of a deck, and returns what it prints.
+fn run_script(name: &str, baked: &Path, simulated: &Path, options: &[&str]) -> String {
     let output = Command::new("node")
-        .arg(repository_root().join("tests/player/baked.mjs"))
+        .arg(repository_root().join("tests/player").join(name))
         .args(options)
         .env("SYNOD_BAKED", baked)
         .env("SYNOD_DIST", simulated)
         .output()
         .expect("there is no node; `tests/run` installs it");
-    assert!(
-        output.status.success(),
-        "{}",
-        String::from_utf8_lossy(&output.stderr)
-    );
-    let count = String::from_utf8_lossy(&output.stdout);
-    count.trim().parse().expect("it prints a number")
+    let [printed, errors] = [&output.stdout, &output.stderr].map(|it| String::from_utf8_lossy(it));
+    assert!(output.status.success(), "{printed}{errors}");
+    printed.into_owned()
 }

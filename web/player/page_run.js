@@ -2,9 +2,10 @@
  * What the controls of a slide need to know about its run, and can do to it.
  *
  * There are two players. The one in this folder simulates each run, and ../replay/ plays runs that
- * the build has baked. Readers must not notice the difference, so both use the same buttons, links,
- * question and text band. Those modules know a run only by the types below, which
- * playback/run.js and ../replay/run.js both fulfil. playback/run.js explains each member.
+ * the build has baked. They differ only in the wording and pace of the reader's own run, and in
+ * that a baked click waits for its moment; tests/player/navigation.mjs compares them. Both use the
+ * same buttons, links, question and text band. Those modules know a run only by the types below,
+ * which playback/run.js and ../replay/run.js both fulfil. playback/run.js explains each member.
  *
  * @typedef {{ start: number, end: number, beat?: number }} PageStep
  * @typedef {{ isReplaced?: boolean, leadsToBeat?: number }} EarlierRun

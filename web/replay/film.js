@@ -45,8 +45,10 @@ export function decodeFilm(film) {
 /** @type {(film: Film, encoded: FilmRun, parent?: BakedRun) => BakedRun} */
 function decodeRun({ views, traffic, lines }, encoded, parent) {
   const { start } = encoded;
-  const earlierSteps = (parent?.steps ?? []).filter((step) => step.start < start)
-    .map((step) => ({ ...step, end: Math.min(step.end, start - 1) }));
+  const shots = parent?.shots.filter(({ at }) => at < start) ?? [];
+  // A beat lasts until the click, and a step of the reader's own until its last event before that.
+  const earlierSteps = (parent?.steps ?? []).filter((step) => step.start < start).map((step) =>
+    ({ ...step, end: Math.min(step.end, step.beat ? start - 1 : shots[shots.length - 1].at) }));
   const steps = [...earlierSteps, ...encoded.steps];
 
   /** @type {BakedRun} */
@@ -55,7 +57,7 @@ function decodeRun({ views, traffic, lines }, encoded, parent) {
     kind: !parent ? "opening" : encoded.steps[0].beat ? "story" : "own",
     parent,
     steps,
-    shots: parent?.shots.filter(({ at }) => at < start) ?? [],
+    shots,
     end: steps.at(-1)?.end ?? 0,
   };
   for (const [at, pace, view, sightings, line, event] of encoded.shots) {

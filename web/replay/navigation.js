@@ -103,12 +103,12 @@ export class Navigation {
 
   toNextEvent() {
     const { now } = this.#run;
-    this.toEvent(this.listEvents().find(({ at }) => at > now)?.at ?? Infinity);
+    this.toEvent(this.#listStops().find(({ at }) => at > now)?.at ?? Infinity);
   }
 
   toPreviousEvent() {
     const now = Math.floor(this.#run.now);
-    this.toEvent(this.listEvents().findLast(({ at }) => at < now)?.at ?? 0);
+    this.toEvent(this.#listStops().findLast(({ at }) => at < now)?.at ?? 0);
   }
 
   /** Goes to a time of the run, which at the opening is the story. @param {number} time */
@@ -116,7 +116,13 @@ export class Navigation {
     this.#run.stopAt(time, this.#shownRun());
   }
 
-  /** The shots of that run in which something happens. */
+  /** The shots of that run in which something happens. An arrival may have no sentence. */
+  #listStops() {
+    return this.#shownRun().shots.filter(({ at, event, run }) =>
+      event || Object.values(run.flights).some(([, arrives]) => arrives === at));
+  }
+
+  /** Those that have a sentence about their event. */
   listEvents() {
     return this.#shownRun().shots.filter(({ event }) => event);
   }

@@ -330,7 +330,9 @@ export class Run {
     /** @type {(run: BakedRun) => BakedRun} */
     const repeat = (run) => {
       const { parent, start } = run;
-      if (!parent || run.kind !== "own") return this.#nextOpening();
+      // Only one seed has the story.
+      if (run.kind === "story") return run;
+      if (!parent) return this.#nextOpening();
 
       const before = repeat(parent);
       const click = parent.exits.find((exit) => this.#film.runs[exit.run ?? -1] === run);
@@ -338,7 +340,7 @@ export class Run {
     };
 
     this.saveBranch();
-    this.load(repeat(this.baked), 1);
+    this.load(repeat(this.baked), this.steps.findLast(({ beat }) => beat)?.end ?? 1);
     this.start();
   }
 
