@@ -2,7 +2,7 @@
 import "./words.mjs";
 import assert from "node:assert/strict";
 import test from "node:test";
-import { movesOfButton } from "../../web/player/buttons.js";
+import { isPossible, movesOfButton } from "../../web/player/buttons.js";
 import { move, scene, startRun, wire } from "./scenes.mjs";
 
 function open(fixed, aimed, more) {
@@ -68,4 +68,10 @@ test("a delivered message is also handled if it would wait for a click", () => {
   const { run, listMoves } = open([[0, "act", 0]], [aimed], { drive: "step", program: { roles } });
   run.make(...listMoves());
   assert.deepEqual(run.shownMoment().world.actors.map(({ registers }) => registers[0]), [1, 0, 1]);
+});
+
+test("a click on an actor that has nothing to do is not possible", () => {
+  const one = scene();
+  const moment = startRun(one).shownMoment();
+  assert.deepEqual([0, 1].map((id) => isPossible(one, moment, move("act", id))), [true, false]);
 });

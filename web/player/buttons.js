@@ -7,7 +7,8 @@
  */
 import { findAll } from "../make.js";
 import { chosen } from "./simulation/evaluate.js";
-import { hasId, idOf, isAction } from "./simulation/moves.js";
+import { actorOf, hasId, idOf, isAction } from "./simulation/moves.js";
+import { canAct } from "./simulation/offers.js";
 import { heldIn, playRun } from "./simulation/timeline.js";
 import { CHANGES, enabled, nextActivity } from "./simulation/world.js";
 
@@ -99,7 +100,18 @@ function isSelected(scene, { from, to, name, values }, envelope) {
 }
 
 /**
- * Starts them, and returns a function that marks those that have nothing to aim at.
+ * Whether a move does anything at a moment. A fault has found its target already.
+ * @type {(scene: Scene, moment: Moment, move: Move) => boolean}
+ */
+export function isPossible(scene, moment, move) {
+  if (!isAction(move.what)) return true;
+  const me = actorOf(scene, move);
+  if (move.what === "act") return canAct(scene, moment, me);
+  return enabled(scene, moment.world, me).some(({ rule }) => rule === move.rule);
+}
+
+/**
+ * Starts them, and returns a function that marks those that can do nothing.
  * @type {(scene: Scene, run: Run) => () => void}
  */
 export function startButtons(scene, run) {
@@ -114,6 +126,8 @@ export function startButtons(scene, run) {
     button.hidden = false;
     button.onclick = () => movesOf(nth).length && run.make(...movesOf(nth));
   });
-  return () =>
-    buttons.forEach((it, nth) => it.setAttribute("aria-disabled", !movesOf(nth).length));
+  return () => buttons.forEach((button, nth) => {
+    const works = movesOf(nth).some((move) => isPossible(scene, run.momentOfAction(), move));
+    button.setAttribute("aria-disabled", !works);
+  });
 }

@@ -3,14 +3,16 @@
  * see crates/draw/src/stage/for_player.rs.
  *
  * @import { PlayerLayout, PictureData, Point, Rect } from "../../api.js"
- * @import { Actor } from "../types.js"
  *
+ * @typedef {{ id: number, written: string }} Actor
  * @typedef {PlayerLayout & { wires: Wires, diagram?: SVGGElement }} Shown
  */
 import { findAll } from "../../make.js";
 
 /** The length of the straight pieces that stand for a wire. */
 const PIECE_LENGTH = 10;
+/** The room that a typical label needs beside another, in letters. */
+const LANE_SIZE = { width: 6, height: 2 };
 
 /** @param {Element} element */
 const isDrawn = (element) => getComputedStyle(element).display !== "none";
@@ -34,6 +36,8 @@ export class Wire {
    */
   label;
   length = 0;
+  /** @type {Wire | undefined} */
+  #beside;
 
   /** @param {Point[]} points */
   constructor(points) {
@@ -55,6 +59,18 @@ export class Wire {
     const [right, down] = [to.x - from.x, to.y - from.y];
     const angle = Math.round((Math.atan2(down, right) * 180) / Math.PI);
     return { x: from.x + right * (place - index), y: from.y + down * (place - index), angle };
+  }
+
+  /** The same way, one label above it or to its right. @param {number} letter the font size */
+  beside(letter) {
+    if (this.#beside) return this.#beside;
+    const radians = ((this.at(0.5).angle + 180) % 180) * (Math.PI / 180);
+    const length = radians > Math.PI * 0.75 ? -letter : letter;
+    const right = LANE_SIZE.width * length * Math.sin(radians);
+    const up = LANE_SIZE.height * length * Math.cos(radians);
+    const points = this.points.map(({ x, y }) => ({ x: x + right, y: y - up }));
+    this.#beside = Object.assign(new Wire(points), { label: this.label });
+    return this.#beside;
   }
 }
 

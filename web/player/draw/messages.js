@@ -61,9 +61,16 @@ export class Messages {
 
     /** How far the next token on each wire may come. @type {Map<Wire, number>} */
     const limits = new Map();
+    const arrows = seen.filter(({ state, envelope }) =>
+      state === "arrived" || context.meant.includes(envelope));
     const drawn = seen.flatMap((one) => {
       const { envelope, state } = one;
-      const wire = wires.between(envelope.from, envelope.to);
+      const route = wires.between(envelope.from, envelope.to);
+      // The label of another message would hide one that stands still.
+      const makesWay = (state === "held" || (state === "moves" && !context.moves)) &&
+        !arrows.includes(one) &&
+        arrows.some(({ envelope: { from, to } }) => wires.between(from, to) === route);
+      const wire = makesWay ? route.beside(letter) : route;
       const gap = Math.min(0.2, (END_GAP * letter) / wire.length);
       const reach = /waits|arrived/.test(state) ? 1 : context.reachOf(envelope, wire.points);
       let part = Math.max(gap, Math.min(one.part, reach - gap));
@@ -140,7 +147,7 @@ export class Messages {
       const isCopy = labelled.some((it) => it.token.says === token.says &&
         (it.envelope.from === from) !== (it.envelope.to === to));
       // On the arrow of another message, it would seem to be the label of that.
-      const isOnArrow = leading.some(({ wire }) => wire.path === one.wire.path);
+      const isOnArrow = leading.some(({ wire }) => wire.path && wire.path === one.wire.path);
       const isWanted = ((areFew && !isOnArrow) || one.rank > 1) && !isCopy && !token.hasYielded;
       const why = reasonIn(reason, one.envelope);
       const area = isWanted ? token.findLabel(one.part, one.wire, layout, why) : undefined;
