@@ -5,6 +5,7 @@
  * @import { Linter, Rule } from "eslint"
  */
 import { readFileSync } from "node:fs";
+import { posix } from "node:path";
 import js from "@eslint/js";
 import globals from "globals";
 
@@ -17,6 +18,46 @@ const summary = {
     Program() {
       if (/^(#!.*\n)?\/\*\*/.test(context.sourceCode.text)) return;
       context.report({ loc: { line: 1, column: 0 }, message: "Begin with what the script is." });
+    },
+  }),
+};
+
+/**
+ * The folders of `web/`, each with the others that it may import besides `shared`. A folder only
+ * names those above it, and docs/architecture.md has the map.
+ * @type {Record<string, string[]>}
+ */
+const MAY_IMPORT = {
+  shared: [],
+  build: [],
+  watch: [],
+  first: [],
+  reader: [],
+  course: ["reader"],
+  present: ["first", "reader"],
+  paper: ["first", "reader"],
+  screen: ["paper", "reader"],
+  slide: ["reader"],
+  replay: ["course", "reader", "slide"],
+  player: ["reader", "slide"],
+  exercise: ["player", "reader", "slide"],
+  editor: ["slide"],
+  studio: ["editor"],
+};
+
+/** Holds imports to `MAY_IMPORT`, also those of types in comments. @type {Rule.RuleModule} */
+const direction = {
+  create: ({ filename, sourceCode, report }) => ({
+    Program() {
+      const file = filename.replaceAll("\\", "/").split("/web/").at(-1) ?? "";
+      const [own] = file.split("/");
+      const allowed = [own, "shared", "..", ...MAY_IMPORT[own] ?? []];
+      for (const match of sourceCode.text.matchAll(/(?:from|import)[ (]"(\.\.\/[^"]+)"/g)) {
+        const [other] = posix.join(file, "..", match[1]).split("/");
+        if (allowed.includes(other)) continue;
+        const message = `${own}/ must not import ${other}/. Move what they share further down.`;
+        report({ loc: sourceCode.getLocFromIndex(match.index), message });
+      }
     },
   }),
 };
@@ -68,26 +109,19 @@ export default [
     languageOptions: { globals: globals.browser },
   },
   {
-    files: ["{editors,tools}/**", "tests/{player,scripts}/**", "web/{*.config,bundle}.js"],
+    files: ["{editors,tools}/**", "tests/{player,scripts}/**", "web/{*.config.js,build/*}"],
     languageOptions: { globals: globals.node },
   },
   {
     files: ["{src,tools,web}/**/*.js"],
-    plugins: { synod: { rules: { summary } } },
+    plugins: { synod: { rules: { summary, direction } } },
     rules: {
       "synod/summary": "error",
       "max-len": ["error", { code: 100 }],
       "max-lines-per-function": ["error", { max: 60, skipBlankLines: true, skipComments: true }],
     },
   },
-  {
-    // `tests/scripts/replay.test.mjs` also follows the imports of the modules that it shares.
-    files: ["web/replay/**"],
-    rules: forbidImports({
-      regex: "/(playback|simulation|source)/",
-      message: "The replayer knows no protocol.",
-    }),
-  },
+  { files: ["web/*/**/*.js"], rules: { "synod/direction": "error" } },
   {
     // What plays a run can be read and tested without a page.
     files: ["web/player/{playback,simulation,source}/**"],
@@ -96,14 +130,14 @@ export default [
   {
     files: ["web/player/simulation/**"],
     rules: forbidImports({
-      regex: String.raw`^(?!\./|\.\./\.\./words\.js$)`,
+      regex: String.raw`^(?!\./|\.\./\.\./shared/words\.js$)`,
       message: "The simulation knows nothing of the page or of the reader's place.",
     }),
   },
   {
     files: ["web/player/source/**"],
     rules: forbidImports({
-      regex: String.raw`^(?!\./|\.\./(playback|simulation)/|\.\./\.\./words\.js$)`,
+      regex: String.raw`^(?!\./|\.\./(playback|simulation)/|\.\./\.\./shared/words\.js$)`,
       message: "The source of runs knows nothing of the page.",
     }),
   },
@@ -111,8 +145,8 @@ export default [
     // `tests/scripts/source.test.mjs` checks that these modules do not bring in the evaluator.
     files: ["web/player/playback/**"],
     rules: forbidImports({
-      regex: String.raw`^(?!\./|\.\./(page_run|simulation/(moves|story_timing|strike))\.js$)` +
-        String.raw`(?!\.\./source/narrator_constants\.js$)`,
+      regex: String.raw`^(?!\./|\.\./simulation/(moves|story_timing|strike)\.js$)` +
+        String.raw`(?!\.\./(source/narrator_constants|\.\./slide/page_run)\.js$)`,
       message: "Playback knows neither the page nor a protocol. Ask the source.",
     }),
   },

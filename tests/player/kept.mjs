@@ -2,7 +2,7 @@
  * Plays the runs of links with the player's modules, and looks up what keys do. Reads JSON from
  * standard input: the texts of the pages, the scene of each page, links, and keys.
  */
-import "../../web/older_arrays.js";
+import "../../web/shared/older_arrays.js";
 import { readFileSync } from "node:fs";
 
 const { words, scenes, links, keys } = JSON.parse(readFileSync(0, "utf8"));
@@ -25,7 +25,7 @@ const { raw } = await import("../../web/player/simulation/evaluate.js");
 const { prepare, strike } = await import("../../web/player/simulation/scene.js");
 const { playRun } = await import("../../web/player/simulation/timeline.js");
 const { actionOf } = await import("../../web/reader/actions.js");
-const { startCommands } = await import("../../web/player/commands.js");
+const { startCommands } = await import("../../web/slide/commands.js");
 
 /** An event: who does what, or gets which message from whom. */
 function told(scene, { what, me, rule, envelope, lost }) {

@@ -23,8 +23,8 @@ ELEMENTS["nav a[rel=next]"] = {
   classList: { toggle() {} },
 };
 Object.assign(globalThis.document, { querySelector: (it) => ELEMENTS[it], body: { dataset: {} } });
-const { ForwardButton } = await import("../../web/player/controls/forward_button.js");
-const { NO_QUESTION } = await import("../../web/player/games/question.js");
+const { ForwardButton } = await import("../../web/slide/controls/forward_button.js");
+const { NO_QUESTION } = await import("../../web/slide/question.js");
 const { WITHIN } = await import("../../web/reader/go.js");
 const simulatedLinks = await import("../../web/player/run_links.js");
 const bakedLinks = await import("../../web/replay/links.js");

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import test from "node:test";
-import { AUTHORS, READERS } from "../../web/browsers.js";
+import { AUTHORS, READERS } from "../../web/build/browsers.js";
 
 const WEB = new URL("../../web/", import.meta.url);
 const require = createRequire(WEB);

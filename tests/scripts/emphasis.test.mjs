@@ -1,7 +1,7 @@
 /** Who fades in a picture. */
 import assert from "node:assert/strict";
 import test from "node:test";
-import { emphasize } from "../../web/player/draw/emphasis.js";
+import { emphasize } from "../../web/slide/draw/emphasis.js";
 
 /** An element with these classes. @param {string[]} names */
 function element(...names) {

@@ -10,7 +10,7 @@ async function without(names, list) {
   Object.assign(globalThis, { Element, HTMLElement: class extends Element {}, HTMLDialogElement: 1 });
   globalThis.document = { querySelector: () => null };
   try {
-    await import("../../web/older.js");
+    await import("../../web/shared/older.js");
     return { found: list(), Element };
   } finally {
     names.forEach((name, nth) => kept[nth] && Object.defineProperty(Array.prototype, name, kept[nth]));

@@ -2,7 +2,7 @@
 import "./words.mjs";
 import assert from "node:assert/strict";
 import test from "node:test";
-import { findForward } from "../../web/player/controls/forward.js";
+import { findForward } from "../../web/slide/controls/forward.js";
 import { readingMs } from "../../web/player/playback/pace.js";
 import { fragment, fromFragment } from "../../web/player/simulation/link.js";
 import { endsLikeStory } from "../../web/player/source/ends_like_story.js";

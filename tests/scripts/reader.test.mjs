@@ -3,7 +3,7 @@ import "./words.mjs";
 import assert from "node:assert/strict";
 import test from "node:test";
 import { asTime, paceOf, stepsTo } from "../../web/present/pace.js";
-import { keyName } from "../../web/keyboard.js";
+import { keyName } from "../../web/shared/keyboard.js";
 import { actionOf, KEYS } from "../../web/reader/actions.js";
 import { endsOf, isMissing, namesOf, numberOf, pageOf, statesOf } from "../../web/reader/deck.js";
 

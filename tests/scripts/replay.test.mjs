@@ -17,7 +17,7 @@ test("no module of the replayer imports the simulator, not even indirectly", asy
     write: false,
   });
   const modules = Object.keys(metafile.inputs);
-  assert.ok(modules.includes("player/narration.js"));
-  const simulating = modules.filter((path) => /^player\/(playback|simulation|source)\//.test(path));
+  assert.ok(modules.includes("slide/narration.js"));
+  const simulating = modules.filter((path) => path.startsWith("player/"));
   assert.deepEqual(simulating, []);
 });

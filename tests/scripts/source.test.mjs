@@ -89,10 +89,10 @@ test("playback imports neither the evaluator nor any text, not even indirectly",
   });
   const others = Object.keys(metafile.inputs).filter((path) => !path.includes("/playback/"));
   assert.deepEqual(others.sort(), [
-    "player/page_run.js",
     "player/simulation/moves.js",
     "player/simulation/story_timing.js",
     "player/simulation/strike.js",
     "player/source/narrator_constants.js",
+    "slide/page_run.js",
   ]);
 });

@@ -1,7 +1,7 @@
 /** A message that stands still makes way for the arrow of another. */
 import assert from "node:assert/strict";
 import test from "node:test";
-import { Wire } from "../../web/player/draw/layout.js";
+import { Wire } from "../../web/slide/draw/layout.js";
 
 test("the lane beside a wire is above it or to its right, whichever way it leads", () => {
   for (const [x, y, expected] of [[100, 0, [0, -20]], [-100, 0, [0, -20]], [0, 100, [60, 0]], [0, -100, [60, 0]]]) {

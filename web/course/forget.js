@@ -1,5 +1,5 @@
 /** Removes all that the browser has stored about a reader of some decks. */
-import { COURSE } from "../links.js";
+import { COURSE } from "../shared/links.js";
 
 /** A key that belongs to a folder: `synod-homework /raft/ …`, or `synod-run /raft/3.html`. */
 const KEY_WITH_FOLDER = /^synod-\w+ (\/(?:\S*\/)?)/;

@@ -2,12 +2,12 @@
  * Shows how far the reader has come, and what to try again: on the front page, on a cover and on
  * the last slide. It follows the script of the page, and changes nothing if there is no progress.
  */
-import { find, findAll, make } from "../make.js";
+import { find, findAll, make } from "../shared/make.js";
 import {
   changeProgress, isRead, nameSlide, progressKey, readProgress,
 } from "../reader/progress.js";
 import { guesses, keepGuess } from "../reader/score.js";
-import { fill, word } from "../words.js";
+import { fill, word } from "../shared/words.js";
 import { forgetReader } from "./forget.js";
 import { followMovedSlides } from "./moved_slides.js";
 

@@ -2,8 +2,8 @@
  * The script of the page to read. A click on a sentence plays it: the slide's own page, reduced to
  * its picture, covers the still one. There is only one such frame at a time.
  */
-import { isRefused } from "../links.js";
-import { find, make } from "../make.js";
+import { isRefused } from "../shared/links.js";
+import { find, make } from "../shared/make.js";
 
 /** @type {HTMLIFrameElement | undefined} */
 let frame;

@@ -3,12 +3,12 @@
  *
  * @import { Passage, Result } from "./find.js"
  */
-import { markBusy } from "../busy.js";
-import { find, findAll, make } from "../make.js";
-import { takeKept } from "../pressed.js";
+import { markBusy } from "../shared/busy.js";
+import { find, findAll, make } from "../shared/make.js";
+import { takeKept } from "../shared/pressed.js";
 import { LOOKUP_KEY } from "../reader/progress.js";
-import { stored } from "../stored.js";
-import { counted, fill, word } from "../words.js";
+import { stored } from "../shared/stored.js";
+import { counted, fill, word } from "../shared/words.js";
 import { searchOf } from "./find.js";
 import { findWords } from "./terms.js";
 

@@ -1,11 +1,11 @@
 /**
  * *Add an animation*: a small protocol to make one's own, one of the deck, or a lesson's scene.
  *
- * @import { Animation } from "../api.js"
+ * @import { Animation } from "../shared/api.js"
  * @import { Editor, Target } from "./types.js"
  */
-import { make } from "../make.js";
-import { shape } from "../player/draw/shape.js";
+import { make } from "../shared/make.js";
+import { shape } from "../slide/draw/shape.js";
 import { makeProtocolMenu } from "./protocols.js";
 import { button, hint, labelled, openDialog, plainText, section, toast } from "./widgets.js";
 

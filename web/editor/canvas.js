@@ -11,7 +11,7 @@
  * @typedef {Record<"left" | "top" | "width" | "height" | "fontSize", number>} FieldLayout
  *   in pixels of the slide, like all lengths here
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { findSameLetter } from "./caret.js";
 import { NEW_TITLE } from "./deck.js";
 

@@ -2,8 +2,8 @@
  * The editor's copy of the deck: its slides, the selected one, and the state of its build. Edits
  * go through one queue, so each is made on the result of the one before.
  *
- * @import { EditError, ExerciseChoices, FormKey, LiveStatus, Outline } from "../api.js"
- * @import { StoryBeat, TextField } from "../api.js"
+ * @import { EditError, ExerciseChoices, FormKey, LiveStatus, Outline } from "../shared/api.js"
+ * @import { StoryBeat, TextField } from "../shared/api.js"
  * @import { Ask, Repair, Slide } from "./types.js"
  *
  * @typedef {object} Details what the editor knows only about the selected slide
@@ -13,7 +13,7 @@
  * @property {FormKey[]} form
  * @property {ExerciseChoices} [exercise]
  */
-import { listenToBuilds } from "../listen.js";
+import { listenToBuilds } from "../shared/listen.js";
 import { IN_STUDIO, SERVER, send } from "./server.js";
 import { clearToasts } from "./widgets.js";
 
@@ -210,7 +210,7 @@ export class Deck extends EventTarget {
 
   /**
    * Copies, hides or removes a slide, or takes one from a lesson. A new one is then selected.
-   * @param {import("../api.js").SlideAction} action
+   * @param {import("../shared/api.js").SlideAction} action
    * @param {{ key?: number, group?: string }} [options]
    */
   changeSlide(action, { key = this.selected, group } = {}) {

@@ -1,10 +1,10 @@
 /**
  * Remembers which hints of the build the author has dismissed in this browser.
  *
- * @import { Problem } from "../api.js"
+ * @import { Problem } from "../shared/api.js"
  * @import { Editor } from "./types.js"
  */
-import { stored } from "../stored.js";
+import { stored } from "../shared/stored.js";
 
 const STORAGE_KEY = "synod-dismissed-hints";
 

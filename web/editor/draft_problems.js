@@ -1,7 +1,7 @@
 /**
  * Turns a draft that cannot be saved into entries of the list of problems.
  *
- * @import { Problem } from "../api.js"
+ * @import { Problem } from "../shared/api.js"
  * @import { ApplyRepair, Entry, Fix } from "./problem_entry.js"
  * @import { Draft, Editor } from "./types.js"
  *

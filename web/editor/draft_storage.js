@@ -7,7 +7,7 @@
  *
  * @typedef {Draft & { owner?: Pick<Slide, "id" | "cells"> }} StoredDraft
  */
-import { stored } from "../stored.js";
+import { stored } from "../shared/stored.js";
 import { haveSameCells } from "./deck.js";
 import { DECK_KEY } from "./server.js";
 

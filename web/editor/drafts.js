@@ -5,10 +5,10 @@
  * @import { Deck, Details } from "./deck.js"
  * @import { Answer, Draft, Target } from "./types.js"
  */
-import { rejection } from "../errors.js";
+import { rejection } from "../shared/errors.js";
 import { storeDrafts, takeStoredDrafts } from "./draft_storage.js";
 import { rebase } from "./rebase.js";
-import { DIAGRAM_KINDS } from "../diagram_kinds.js";
+import { DIAGRAM_KINDS } from "../shared/diagram_kinds.js";
 import { HAS_OWN_SCRIPTS } from "./server.js";
 
 /** How long to wait for the next key. Half a line of a protocol is rarely worth checking. */
@@ -22,7 +22,8 @@ export const VIEW_KEYS = ["picture", ...DIAGRAM_KINDS.map(([name]) => name)];
 export const idOf = (target) => JSON.stringify(Object.entries(target).sort());
 
 /**
- * @type {(details: Details | undefined, target: Target) => import("../api.js").TextField | void}
+ * @type {(details: Details | undefined, target: Target) =>
+ *   import("../shared/api.js").TextField | void}
  */
 const findField = (details, target) =>
   target.kind === "field"

@@ -2,13 +2,13 @@
  * Sets up an exercise: first the few things that every one needs, and afterwards all of its keys.
  *
  * @import { Tool } from "./story_tab.js"
- * @import { FormKey, RoleChoices } from "../api.js"
+ * @import { FormKey, RoleChoices } from "../shared/api.js"
  * @import { ExerciseDraft, Kind } from "./exercise_draft.js"
  * @import { Editor, Target } from "./types.js"
  *
  * @typedef {[value: string, label: string]} Choice
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { createExercise } from "./create_exercise.js";
 import {
   choicesOf, describeAssumption, inWords, parseDraft, serializeDraft,

@@ -1,7 +1,7 @@
 /**
  * What an author has entered into the form for a new exercise, and how it is stored as a draft.
  *
- * @import { ExerciseChoices, RoleChoices } from "../api.js"
+ * @import { ExerciseChoices, RoleChoices } from "../shared/api.js"
  * @import { Editor } from "./types.js"
  *
  * @typedef {"can" | "value" | "occur"} Kind a kind of question, named after its key in `exercise`

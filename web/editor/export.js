@@ -3,7 +3,7 @@
  *
  * @import { Editor } from "./types.js"
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { waitForBuild } from "./present.js";
 import { toSentence } from "./problems.js";
 import { IN_STUDIO, post, previewOf } from "./server.js";

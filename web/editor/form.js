@@ -5,14 +5,14 @@
  * list of tables is a list of such entries, and `null` is no value. The server chooses a control
  * that can show the value, in `crates/workspace/src/form_control.rs`.
  *
- * @import { Control, FormKey } from "../api.js"
+ * @import { Control, FormKey } from "../shared/api.js"
  * @import { Editor } from "./types.js"
  *
  * @typedef {(value: any) => void} OnChange
  * @typedef {[name: string, value: any]} Entry
  * @typedef {Entry[]} Entries
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { button, hint, labelled, redrawer, select, toggle } from "./widgets.js";
 import { describeKey, describeOption } from "./wording.js";
 

@@ -8,8 +8,8 @@
  *
  * @import { Deck } from "./deck.js"
  */
-import { markBusy } from "../busy.js";
-import { make } from "../make.js";
+import { markBusy } from "../shared/busy.js";
+import { make } from "../shared/make.js";
 import { previewOf } from "./server.js";
 
 /** What a slide looks like while it is edited. */

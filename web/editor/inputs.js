@@ -13,7 +13,7 @@
  * @property {() => void} sync
  * @property {(place: Target) => void} moveTo follows its text to another place, with its cursor
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { idOf } from "./drafts.js";
 import { TextField } from "./text/index.js";
 import { toast } from "./widgets.js";

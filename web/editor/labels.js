@@ -2,10 +2,10 @@
  * Lets an author change the words in a picture by clicking them: labels, names, answers, and the
  * sentences of the protocol.
  *
- * @import { TextField } from "../api.js"
+ * @import { TextField } from "../shared/api.js"
  * @import { Editor } from "./types.js"
  */
-import { find, make } from "../make.js";
+import { find, make } from "../shared/make.js";
 import { shownTexts } from "./shown_texts.js";
 import { button, labelled, openDialog } from "./widgets.js";
 

@@ -2,7 +2,7 @@
  * Leaves a line of the protocol out on one slide, says what goes with it, and searches at once for
  * what then breaks.
  *
- * @import { ViolationSearch } from "../api.js"
+ * @import { ViolationSearch } from "../shared/api.js"
  * @import { Editor } from "./types.js"
  *
  * @typedef {object} LeftOutPart a range within one line of a protocol
@@ -12,7 +12,7 @@
  *
  * @typedef {{ indent: number, isIf: boolean }} Block a line that takes those below it along
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { button, hint, redrawer, toast } from "./widgets.js";
 
 /** The titles that `crates/workspace/src/edit/leave_out.rs` and `putBack` write. */

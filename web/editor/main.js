@@ -4,10 +4,10 @@
  *
  * @import { Editor } from "./types.js"
  */
-import "../older.js";
+import "../shared/older.js";
 import diagramStyle from "../../templates/style/mermaid.css";
-import { make } from "../make.js";
-import { stored } from "../stored.js";
+import { make } from "../shared/make.js";
+import { stored } from "../shared/stored.js";
 import { Canvas } from "./canvas.js";
 import { Deck } from "./deck.js";
 import { Drafts } from "./drafts.js";

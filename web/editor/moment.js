@@ -2,11 +2,11 @@
  * Turns a moment of a run into a claim, a game, or the beginning of the slide. An author plays to
  * the moment and points at values; the server finds out how to write that.
  *
- * @import { Condition, PathStep } from "../api.js"
+ * @import { Condition, PathStep } from "../shared/api.js"
  * @import { Tool } from "./story_tab.js"
  * @import { Editor } from "./types.js"
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { Pointing } from "./pointing.js";
 import { button, fold, hint, section, toast, toggle } from "./widgets.js";
 

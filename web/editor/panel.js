@@ -9,8 +9,8 @@
  * @property {(view: string) => void} [open] shows a part of it
  * @property {() => void} [close] called when another tab or another slide is selected
  */
-import { make } from "../make.js";
-import { stored } from "../stored.js";
+import { make } from "../shared/make.js";
+import { stored } from "../shared/stored.js";
 import { protocolFile } from "./deck.js";
 import { makePictureTab } from "./picture_tab.js";
 import { makeProtocolTab } from "./protocol_tab.js";

@@ -3,8 +3,8 @@
  *
  * @import { Editor } from "./types.js"
  */
-import { toBase64 } from "../base64.js";
-import { make } from "../make.js";
+import { toBase64 } from "./base64.js";
+import { make } from "../shared/make.js";
 import { post } from "./server.js";
 import { clearToasts, openDialog, toast } from "./widgets.js";
 

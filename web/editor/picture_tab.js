@@ -2,14 +2,14 @@
  * The tab *Picture*: who takes part, how they look, and what readers may do. Every key of a scene
  * that is not about its story is here.
  *
- * @import { FormKey } from "../api.js"
+ * @import { FormKey } from "../shared/api.js"
  * @import { Tab } from "./panel.js"
  * @import { Editor } from "./types.js"
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { offerAnimation } from "./animations.js";
 import { protocolFile, SCENES_FILE } from "./deck.js";
-import { DIAGRAM_KINDS } from "../diagram_kinds.js";
+import { DIAGRAM_KINDS } from "../shared/diagram_kinds.js";
 import { VIEW_KEYS } from "./drafts.js";
 import { makeKeyControl } from "./form.js";
 import { fold, hint, labelled, redrawer, section, select } from "./widgets.js";

@@ -4,7 +4,7 @@
  *
  * @import { Editor } from "./types.js"
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { fold, toggle } from "./widgets.js";
 
 const VALUES = "svg.stage .value[data-register]";

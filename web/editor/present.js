@@ -3,7 +3,7 @@
  *
  * @import { Editor } from "./types.js"
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { SERVER, previewOf } from "./server.js";
 import { button, openMenu } from "./widgets.js";
 

@@ -2,7 +2,7 @@
  * Turns a problem that the server reports into an entry of the list: its texts, its slide, and the
  * buttons that fix it.
  *
- * @import { Problem } from "../api.js"
+ * @import { Problem } from "../shared/api.js"
  * @import { Editor, Repair, Slide } from "./types.js"
  *
  * @typedef {{ label: string, run: () => unknown }} Fix

@@ -2,11 +2,11 @@
  * The one list of what is wrong: refused drafts and actions, and the errors and warnings of the
  * build. Each entry names its slide, and has the buttons that fix it.
  *
- * @import { SearchStatus } from "../api.js"
+ * @import { SearchStatus } from "../shared/api.js"
  * @import { Entry } from "./problem_entry.js"
  * @import { Draft, Editor, Repair } from "./types.js"
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { isDismissed } from "./dismissed_hints.js";
 import { describeDraft } from "./draft_problems.js";
 import { deduplicate, describeProblem } from "./problem_entry.js";

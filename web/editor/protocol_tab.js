@@ -8,7 +8,7 @@
  * @typedef {{ file: string, text: string, code?: CodeEditor }} Shown the open editor, with the text
  *   that it was last given
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { offerAnimation } from "./animations.js";
 import { protocolFile } from "./deck.js";
 import {

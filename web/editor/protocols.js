@@ -3,7 +3,7 @@
  *
  * @import { Editor } from "./types.js"
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { protocolFile } from "./deck.js";
 import { button, labelled, openDialog, openMenu, toast } from "./widgets.js";
 

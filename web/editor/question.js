@@ -7,7 +7,7 @@
  *
  * @typedef {{ question: string, answers: string[], right: number }} Form
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { backButton } from "./moment.js";
 import { Pointing } from "./pointing.js";
 import { button, hint, labelled, section, toast, toggle } from "./widgets.js";

@@ -11,7 +11,7 @@
  * @property {string[]} clicks the clicks before it
  * @property {string[]} happened what the slide has said since the sentence before
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { button, fold, hint, section, toast } from "./widgets.js";
 
 /** The name of the draft. */

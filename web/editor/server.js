@@ -1,6 +1,6 @@
 /** Talks to `synod watch` or to the studio, and waits for them while they are away. */
-import { markBusy } from "../busy.js";
-import { rejection } from "../errors.js";
+import { markBusy } from "../shared/busy.js";
+import { rejection } from "../shared/errors.js";
 
 /** The folder of the deck's pages. */
 export const SERVER = new URL("./", location.href);

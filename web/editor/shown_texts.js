@@ -1,7 +1,7 @@
 /**
  * Finds out which texts of the deck the page shows, and where.
  *
- * @import { TextField as Text } from "../api.js"
+ * @import { TextField as Text } from "../shared/api.js"
  */
 
 /** Texts are the same if only their spaces differ. @param {string | null} text */

@@ -4,7 +4,7 @@
  * @import { Tab } from "./panel.js"
  * @import { Editor, Slide } from "./types.js"
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { offerAnimation, openLessons } from "./animations.js";
 import { ONLY_A_PAGE } from "./canvas.js";
 import { previewOwnTemplates } from "./present.js";

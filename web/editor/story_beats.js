@@ -1,11 +1,11 @@
 /**
  * The list of a story's sentences, in which they are edited, added, moved and removed.
  *
- * @import { StoryBeat } from "../api.js"
+ * @import { StoryBeat } from "../shared/api.js"
  * @import { BoundField } from "./inputs.js"
  * @import { Editor, Target } from "./types.js"
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { idOf } from "./drafts.js";
 import { makeKeyControl } from "./form.js";
 import { parseSetting } from "./problem_entry.js";

@@ -2,7 +2,7 @@
  * The tab *Story*: the sentences of a slide, its question or its game, and the tools that make
  * them.
  *
- * @import { StoryBeat } from "../api.js"
+ * @import { StoryBeat } from "../shared/api.js"
  * @import { Tab } from "./panel.js"
  * @import { Editor, Slide } from "./types.js"
  *
@@ -12,7 +12,7 @@
  *
  * @typedef {(view: string) => void} OpenTool
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { offerAnimation } from "./animations.js";
 import { drawExercise, startExercise } from "./exercise.js";
 import { makeKeyControl } from "./form.js";

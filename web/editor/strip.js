@@ -3,7 +3,7 @@
  *
  * @import { Editor, Slide } from "./types.js"
  */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 import { addFigure, openLessons } from "./animations.js";
 import { SLIDE_WIDTH } from "./canvas.js";
 import { openExercise } from "./exercise.js";

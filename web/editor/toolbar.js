@@ -5,8 +5,8 @@
  * @import { TextField } from "./text/index.js"
  * @import { Editor } from "./types.js"
  */
-import { markBusy } from "../busy.js";
-import { make } from "../make.js";
+import { markBusy } from "../shared/busy.js";
+import { make } from "../shared/make.js";
 import { openExportMenu } from "./export.js";
 import { chooseImages } from "./images.js";
 import { openPresentMenu } from "./present.js";

@@ -1,7 +1,7 @@
 /**
- * The types of the editor. Those of requests and responses are generated into `web/api.d.ts`.
+ * The types of the editor. Those of requests and responses are in `web/shared/api.d.ts`.
  *
- * @import { EditError, Envelope, OutlineSlide, Request, Response } from "../api.js"
+ * @import { EditError, Envelope, OutlineSlide, Request, Response } from "../shared/api.js"
  */
 
 /**

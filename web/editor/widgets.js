@@ -1,5 +1,5 @@
 /** The buttons, menus, dialogs and messages that all parts of the editor use. */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 
 /**
  * @param {string | Node} content

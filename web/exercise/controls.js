@@ -15,8 +15,8 @@
  *
  * @typedef {[controls: HTMLElement[], update: () => void]} Controls
  */
-import { find, findAll, make } from "../make.js";
-import { word } from "../words.js";
+import { find, findAll, make } from "../shared/make.js";
+import { word } from "../shared/words.js";
 import { findBlank } from "./overlay.js";
 import { copyOf, isRight } from "./variant.js";
 

@@ -4,8 +4,8 @@
  *
  * @import { Answers } from "./controls.js"
  */
-import { changeAddress } from "../address.js";
-import { find, findAll, make } from "../make.js";
+import { changeAddress } from "../shared/address.js";
+import { find, findAll, make } from "../shared/make.js";
 import { decodeScene, decodeVariant } from "../player/simulation/decode.js";
 import { sceneFrom } from "../player/simulation/scene.js";
 import { DO } from "../reader/actions.js";
@@ -13,7 +13,7 @@ import { markWaiting, markWay, WITHIN } from "../reader/go.js";
 import { recordAnswer } from "../reader/progress.js";
 import { isStaying } from "../reader/stay.js";
 import { HEAR, hereName, inTalk, isAbove, tellTalk } from "../reader/talk.js";
-import { fill, word } from "../words.js";
+import { fill, word } from "../shared/words.js";
 import { makeControls } from "./controls.js";
 import { Overlay } from "./overlay.js";
 import { copyOf, isRight, readVariant } from "./variant.js";
@@ -27,7 +27,7 @@ export class Exercise {
   focus = 0;
   #nth = 0;
   #variants;
-  /** @type {import("../player/types.js").WireScene & import("../api.js").WireExercise} */
+  /** @type {import("../player/types.js").WireScene & import("../shared/api.js").WireExercise} */
   #wire = JSON.parse(find("#scene").textContent);
   #sceneData = decodeScene(this.#wire);
   #explanations = this.#wire.variants.map(decodeVariant);
@@ -111,7 +111,7 @@ export class Exercise {
       const scene = sceneFrom({ ...this.#sceneData, diagram });
       // A number refers to an earlier variant with the same layout.
       const own = this.#wire.variantPictures[this.#nth];
-      const data = /** @type {import("../api.js").PictureData} */ (
+      const data = /** @type {import("../shared/api.js").PictureData} */ (
         typeof own === "number" ? this.#wire.variantPictures[own] : own
       );
       this.#playback = new Playback(scene, picture, run, data, (sentence, position) =>

@@ -1,6 +1,6 @@
 /** The script of a page with an exercise. */
-import "../older.js";
-import { find } from "../make.js";
+import "../shared/older.js";
+import { find } from "../shared/make.js";
 import { pressKept } from "../reader/keys.js";
 import { start } from "../reader/start.js";
 import { startSummary } from "../reader/summary.js";

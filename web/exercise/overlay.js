@@ -2,7 +2,7 @@
  * Keeps HTML elements on top of parts of the picture. Fields cannot be inside it, because Safari
  * misplaces a `foreignObject` that is scaled.
  */
-import { find, findAll, make } from "../make.js";
+import { find, findAll, make } from "../shared/make.js";
 
 /** The layer above the picture. */
 export class Overlay {

@@ -1,5 +1,5 @@
 /** Reads a variant of an exercise from its template in the page, and judges answers. */
-import { find, findAll } from "../make.js";
+import { find, findAll } from "../shared/make.js";
 
 /**
  * An option or a blank.

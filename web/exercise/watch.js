@@ -1,18 +1,18 @@
 /**
  * Plays a run that explains an answer, in the picture of its variant.
  *
- * @import { PictureData } from "../api.js"
+ * @import { PictureData } from "../shared/api.js"
  * @import { Scene, Story } from "../player/types.js"
  */
 import "../player/simulation/lists.js";
-import { findAll } from "../make.js";
+import { findAll } from "../shared/make.js";
 import { writeCells } from "../player/draw/cells.js";
-import { still } from "../player/draw/motion.js";
+import { still } from "../slide/draw/motion.js";
 import { outlinesOf } from "../player/draw/outlines.js";
 import { History } from "../player/draw/sequence_diagram.js";
 import { Stage } from "../player/draw/stage.js";
 import { timersOf } from "../player/draw/timers.js";
-import { showWhole } from "../player/draw/whole_list.js";
+import { showWhole } from "../slide/draw/whole_list.js";
 import { wallOf } from "../player/draw/wall.js";
 import { beatAt, endOf, telling } from "../player/simulation/story_timing.js";
 import { playRun } from "../player/simulation/timeline.js";

@@ -1,6 +1,6 @@
 /** Keeps the keys that are pressed before the page has started. */
-import { keep, takeKept } from "../pressed.js";
-import { root } from "../root.js";
+import { keep, takeKept } from "../shared/pressed.js";
+import { root } from "../shared/root.js";
 
 // After a reload (1) or Back (2), the keys that were kept are meant for another page. Firefox has a
 // third number for a page that replaces one which was still loading.

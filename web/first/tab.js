@@ -2,8 +2,8 @@
  * Restores the tab that the reader chose earlier, and shows only the picture if the address asks
  * for that. This happens before anything is painted, so that nothing jumps.
  */
-import { root } from "../root.js";
-import { stored } from "../stored.js";
+import { root } from "../shared/root.js";
+import { stored } from "../shared/stored.js";
 
 if (location.hash.startsWith("#embed")) root.dataset.embed = "";
 // The page to read shows only the picture, in the layout that it names.

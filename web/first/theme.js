@@ -1,6 +1,6 @@
 /** Restores the theme that the reader chose earlier. */
-import { root } from "../root.js";
-import { stored } from "../stored.js";
+import { root } from "../shared/root.js";
+import { stored } from "../shared/stored.js";
 
 // `localStorage` is read only once per tab because that takes longer than everything else here.
 const inTab = stored("synod-theme");

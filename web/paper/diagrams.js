@@ -2,7 +2,7 @@
  * Keeps sequence diagrams readable where they cannot scroll. A diagram is drawn in strips, of which
  * the first has the participants, so every page can begin with that one.
  */
-import { find, findAll, make } from "../make.js";
+import { find, findAll, make } from "../shared/make.js";
 import { copySheet } from "./sheets.js";
 
 /** A diagram continues on another sheet before it is drawn smaller. At 1, letters have 16 px. */

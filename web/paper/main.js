@@ -3,7 +3,7 @@
  * four slides per sheet, so that a link or a program can choose it.
  */
 import "../first/address.js";
-import { find, findAll, make } from "../make.js";
+import { find, findAll, make } from "../shared/make.js";
 import { arrange } from "../reader/arrange.js";
 import { hangLines } from "../reader/code_lines.js";
 import { continueDiagrams, flowDiagrams, narrowDiagrams } from "./diagrams.js";

@@ -2,7 +2,7 @@
  * Turns photos into upright JPEG files. A browser copies only those into a PDF file, and stores all
  * other images without loss, which makes a photo ten times as large.
  */
-import { findAll, make } from "../make.js";
+import { findAll, make } from "../shared/make.js";
 
 /** The longer side of an image that is drawn anew has at most this many pixels. */
 const PIXELS_MOST = 2560;

@@ -1,5 +1,5 @@
 /** Turns a slide that changes on the screen into sheets, which cannot change. */
-import { findAll } from "../make.js";
+import { findAll } from "../shared/make.js";
 
 /** Copies a sheet without its anchor and its bookmark. @param {HTMLElement} sheet */
 export function copySheet(sheet) {

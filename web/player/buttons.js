@@ -2,10 +2,10 @@
  * The buttons below the picture. Each does several things at the same moment, as far as they are
  * possible.
  *
- * @import { AimedClick } from "../api.js"
+ * @import { AimedClick } from "../shared/api.js"
  * @import { Envelope, Moment, Move, Run, Scene } from "./types.js"
  */
-import { findAll } from "../make.js";
+import { findAll } from "../shared/make.js";
 import { chosen } from "./simulation/evaluate.js";
 import { actorOf, hasId, idOf, isAction } from "./simulation/moves.js";
 import { canAct } from "./simulation/offers.js";

@@ -4,8 +4,8 @@
  * @import { Run, Scene, World } from "./types.js"
  * @import { Said } from "./source/narrator.js"
  */
-import { fill, word } from "../words.js";
-import { find, make } from "../make.js";
+import { fill, word } from "../shared/words.js";
+import { find, make } from "../shared/make.js";
 import { AS_WRITTEN } from "./playback/source.js";
 
 /** The author's sentence of a beat. @param {number} beat */

@@ -4,8 +4,8 @@
  *
  * @import { PosterSource, Run, Scene } from "./types.js"
  */
-import { find } from "../make.js";
-import { addStartButton } from "./controls/start_button.js";
+import { find } from "../shared/make.js";
+import { addStartButton } from "../slide/controls/start_button.js";
 import { doable } from "./simulation/offers.js";
 import { playRun } from "./simulation/timeline.js";
 

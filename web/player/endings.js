@@ -3,8 +3,8 @@
  *
  * @import { Scene, World } from "./types.js"
  */
-import { fill, word } from "../words.js";
-import { find, make } from "../make.js";
+import { fill, word } from "../shared/words.js";
+import { find, make } from "../shared/make.js";
 import { show, untranslated } from "./simulation/evaluate.js";
 
 /**

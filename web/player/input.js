@@ -16,10 +16,10 @@
  * @import { About } from "./draw/clickable.js"
  * @import { Actor, Move, Run, Scene } from "./types.js"
  */
-import { find, findAll } from "../make.js";
+import { find, findAll } from "../shared/make.js";
 import { say } from "../reader/say.js";
-import { fill, word } from "../words.js";
-import { listenForPresses } from "./controls/presses.js";
+import { fill, word } from "../shared/words.js";
+import { listenForPresses } from "../slide/controls/presses.js";
 import { ABOUT, ON_CLICK } from "./draw/clickable.js";
 import { offer } from "./menu.js";
 import { capitalized } from "./simulation/story.js";

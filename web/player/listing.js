@@ -3,9 +3,9 @@
  *
  * @import { Actor, Happening, Rule, Scene } from "./types.js"
  */
-import { find, findAll } from "../make.js";
+import { find, findAll } from "../shared/make.js";
 import { bring, chosen } from "../reader/tabs.js";
-import { markListing } from "./panels/event_marks.js";
+import { markListing } from "../slide/panels/event_marks.js";
 import { isBeginning } from "./simulation/world.js";
 
 /**

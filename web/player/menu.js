@@ -3,7 +3,7 @@
  *
  * @import { Item, Move, Run, Scene } from "./types.js"
  */
-import { find, make } from "../make.js";
+import { find, make } from "../shared/make.js";
 import { panel } from "../reader/panels.js";
 
 /** The distance between a shape and a menu beside it, in pixels. */

@@ -4,7 +4,7 @@
  *
  * @import { Run, Scene } from "./types.js"
  */
-import { find, findAll } from "../make.js";
+import { find, findAll } from "../shared/make.js";
 import { leadingSign } from "./simulation/sign.js";
 import { isOfNumbers, oneMore } from "./simulation/strike.js";
 

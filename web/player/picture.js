@@ -6,10 +6,10 @@
  * @import { PageState } from "./state.js"
  * @import { Happening, Story, Timeline } from "./types.js"
  */
-import { find } from "../make.js";
-import { figureOf } from "./draw/figure_parts.js";
+import { find } from "../shared/make.js";
+import { figureOf } from "../slide/draw/figure_parts.js";
 import { Stage } from "./draw/stage.js";
-import { followerOf } from "./follow.js";
+import { followerOf } from "../slide/follow.js";
 import { endOf, eventsOf } from "./simulation/story_timing.js";
 import { knowerOf } from "./view.js";
 

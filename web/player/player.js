@@ -21,16 +21,16 @@
  *    to the run, and the source computes what follows. The run then reports the change.
  * 3. `Page.draw` derives a state, which includes the sentence "Client asks.", and each part of the
  *    page draws itself from that.
- * 4. clock.js lets time pass, and draws the page again for each frame until the run comes to rest.
+ * 4. ../slide/clock.js lets time pass, and draws each frame until the run comes to rest.
  *
  * Drawing never changes the clicks or the time. What the parts know, they keep in values: classes
  * and attributes are written for the style sheets and for screen readers.
  *
  * Read on in playback/run.js for what a run is, and in state.js for what the page is drawn from.
- * page_run.js describes what this player has in common with the one for baked slides.
+ * ../slide/page_run.js describes what this player has in common with the one for baked slides.
  * Features that few slides need are bundled separately, and arrive here as `parts`; see parts.js.
  *
- * @import { RunLinks } from "./page_run.js"
+ * @import { RunLinks } from "../slide/page_run.js"
  * @import { PageState } from "./state.js"
  * @import { Parts, Scene } from "./types.js"
  *
@@ -41,16 +41,16 @@
  * @property {Parts} parts
  * @property {() => void} redraw to be called after a change that the run knows nothing of
  */
-import { find } from "../make.js";
+import { find } from "../shared/make.js";
 import { pressKept } from "../reader/keys.js";
 import { start } from "../reader/start.js";
 import { startSummary } from "../reader/summary.js";
 import { startTabs } from "../reader/tabs.js";
-import { addressKeeper } from "./address.js";
-import { clockOf } from "./clock.js";
+import { addressKeeper } from "../slide/address.js";
+import { clockOf } from "../slide/clock.js";
 import { Controls } from "./controls/controls.js";
 import { Games } from "./games/games.js";
-import { followLinks, share } from "./links.js";
+import { followLinks, share } from "../slide/links.js";
 import { Panels } from "./panels/panels.js";
 import { Picture } from "./picture.js";
 import { Run } from "./playback/run.js";

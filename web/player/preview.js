@@ -4,9 +4,9 @@
  *
  * @import { Poster, PosterSource, Run, Scene } from "./types.js"
  */
-import { find } from "../make.js";
-import { word } from "../words.js";
-import { still } from "./draw/motion.js";
+import { find } from "../shared/make.js";
+import { word } from "../shared/words.js";
+import { still } from "../slide/draw/motion.js";
 
 /** How long the picture takes to fade in at the beginning of the story, in milliseconds. */
 const FADE_MS = 500;

@@ -1,11 +1,11 @@
 /**
  * Converts between the simulated run of a page and the fragments of links.
  *
- * @import { RunLinks } from "./page_run.js"
+ * @import { RunLinks } from "../slide/page_run.js"
  * @import { Linked, Run, Scene } from "./types.js"
  */
 import { say } from "../reader/say.js";
-import { word } from "../words.js";
+import { word } from "../shared/words.js";
 import { closeMenu } from "./menu.js";
 import { fragment, fromFragment, isAsLinked } from "./simulation/link.js";
 import { endOf } from "./simulation/story_timing.js";

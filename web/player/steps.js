@@ -4,11 +4,11 @@
  *
  * @import { Happening, Run, Scene, Timeline, Told, Verdict } from "./types.js"
  */
-import { counted, word } from "../words.js";
-import { find, make } from "../make.js";
+import { counted, word } from "../shared/words.js";
+import { find, make } from "../shared/make.js";
 import { WORK_MAX } from "./playback/source.js";
 import { drawSpaceTimeDiagram } from "./draw/space_time_diagram.js";
-import { DiagramMarker, markSteps } from "./panels/event_marks.js";
+import { DiagramMarker, markSteps } from "../slide/panels/event_marks.js";
 import { clicksKey } from "./simulation/moves.js";
 import { lastOf, LISTED_MAX, storyOf } from "./simulation/story.js";
 import { chosen } from "../reader/tabs.js";

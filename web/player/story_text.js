@@ -1,15 +1,15 @@
 /**
  * Turns the state of the page into the text below the picture: the caption, what the narrator says,
- * or a remark about a dare. narration.js puts it into its box.
+ * or a remark about a dare. ../slide/narration.js puts it into its box.
  *
  * @import { Line } from "./source/narrator.js"
  * @import { Context } from "./player.js"
  * @import { PageState } from "./state.js"
  */
-import { find, make } from "../make.js";
-import { word } from "../words.js";
+import { find, make } from "../shared/make.js";
+import { word } from "../shared/words.js";
 import { plainText, renderLine, writtenSentence } from "./caption.js";
-import { Narration } from "./narration.js";
+import { Narration } from "../slide/narration.js";
 import { isGame } from "./simulation/offers.js";
 
 /** What the style sheets call each outcome. */

@@ -5,8 +5,8 @@
  *
  * @import { Run, Scene } from "./types.js"
  */
-import { fill, word } from "../words.js";
-import { find, findAll, make } from "../make.js";
+import { fill, word } from "../shared/words.js";
+import { find, findAll, make } from "../shared/make.js";
 import { isStruck } from "./listing.js";
 import { changedLines, oneMore } from "./simulation/strike.js";
 

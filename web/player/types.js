@@ -67,7 +67,7 @@
  *   slide opens. That of a cover has no beat.
  * @typedef {{ current: () => Poster | undefined, draw?: (poster?: Poster) => void }} PosterSource
  *
- * @typedef {import("../api.js").WireScene} WholeScene
+ * @typedef {import("../shared/api.js").WireScene} WholeScene
  * @typedef {"program" | "cast" | "drive" | "faults" | "seeds" | "pictures" | "constants"} NotEmpty
  * @typedef {Partial<WholeScene> & Required<Pick<WholeScene, NotEmpty>>} WireScene the scene as
  *   contained in the page, which leaves out empty lists

@@ -6,7 +6,7 @@
  *
  * @typedef {{ name: string, cells: string[] }} Row
  */
-import { find, make } from "../make.js";
+import { find, make } from "../shared/make.js";
 import { chosen } from "../reader/tabs.js";
 import { inCell } from "./draw/cells.js";
 import { same } from "./simulation/evaluate.js";

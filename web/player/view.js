@@ -3,10 +3,10 @@
  *
  * @import { Actor, Scene } from "./types.js"
  */
-import { find } from "../make.js";
+import { find } from "../shared/make.js";
 import { DO } from "../reader/actions.js";
 import { HEAR, tellTalk } from "../reader/talk.js";
-import { fill, word } from "../words.js";
+import { fill, word } from "../shared/words.js";
 
 /**
  * Lets readers choose a view, and calls `draw` after every choice. Returns a function for the

@@ -4,13 +4,13 @@
  * asks for the current state every half second. Lost messages therefore do no harm, and either
  * window may be reloaded.
  *
- * @import { Asked, Shown as OfSlide } from "../framed.js"
+ * @import { Asked, Shown as OfSlide } from "../shared/framed.js"
  *
  * @typedef {OfSlide & { curtain: string, tool: string }} Shown
  * @typedef {Asked & { curtain?: string, tool?: string }} Wanted
  */
-import { OPENING, tellSlide } from "../framed.js";
-import { HOME, isHome } from "../origin.js";
+import { OPENING, tellSlide } from "../shared/framed.js";
+import { HOME, isHome } from "../shared/origin.js";
 import { DECK, isPage } from "./frame.js";
 
 /**

@@ -3,12 +3,12 @@
  *
  * @import { Shown, Wanted } from "./agreement.js"
  */
-import { find, findAll } from "../make.js";
-import { changeAddress } from "../address.js";
-import { keepAwake } from "../awake.js";
+import { find, findAll } from "../shared/make.js";
+import { changeAddress } from "../shared/address.js";
+import { keepAwake } from "../shared/awake.js";
 import { audienceOf } from "./agreement.js";
-import { hasKeys, hearSlide, showSlide, takeKeys, tellSlide, WINDOW } from "../framed.js";
-import { knownToken, newToken, stored } from "../stored.js";
+import { hasKeys, hearSlide, showSlide, takeKeys, tellSlide, WINDOW } from "../shared/framed.js";
+import { knownToken, newToken, stored } from "../shared/stored.js";
 import { DECK, isPage, nameFrame, pageNamed } from "./frame.js";
 import { relayInk } from "./ink.js";
 

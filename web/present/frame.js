@@ -2,9 +2,9 @@
  * The pages of the deck, and the frames that show them. Thanks to the frames, full screen survives
  * a change of page.
  */
-import { changeAddress } from "../address.js";
-import { inSimulator, WINDOW } from "../framed.js";
-import { isRefused } from "../links.js";
+import { changeAddress } from "../shared/address.js";
+import { inSimulator, WINDOW } from "../shared/framed.js";
+import { isRefused } from "../shared/links.js";
 
 /**
  * @typedef {object} DeckPage

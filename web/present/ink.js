@@ -4,8 +4,8 @@
  *
  * @import { Mark } from "../reader/ink.js"
  */
-import { tellSlide, WINDOW } from "../framed.js";
-import { HOME } from "../origin.js";
+import { tellSlide, WINDOW } from "../shared/framed.js";
+import { HOME } from "../shared/origin.js";
 
 /** Bypasses the queue of messages, where hundreds of marks could delay a key. @param {Mark} mark */
 const draw = (mark) => WINDOW.frame.contentWindow?.postMessage({ mark }, HOME);

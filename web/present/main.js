@@ -1,5 +1,5 @@
 /** The script of the windows of a talk. */
-import "../older.js";
+import "../shared/older.js";
 import "../first/address.js";
 import { startAudience } from "./audience.js";
 import { becomeSlide, isInPlaceOfSlide } from "./frame.js";

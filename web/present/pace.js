@@ -1,5 +1,5 @@
 /** Compares the progress of a talk with the time. */
-import { counted, word } from "../words.js";
+import { counted, word } from "../shared/words.js";
 
 /** Formats a duration in milliseconds as `12:03`. @type {(ms: number) => string} */
 export function asTime(ms) {

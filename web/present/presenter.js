@@ -1,16 +1,16 @@
 /**
  * The presenter's window: the current slide, the next one, notes, clock and pace.
  *
- * @import { Key } from "../keyboard.js"
+ * @import { Key } from "../shared/keyboard.js"
  * @import { Wanted } from "./agreement.js"
  */
-import { pageOfLink } from "../links.js";
-import { find, findAll, make } from "../make.js";
-import { word } from "../words.js";
+import { pageOfLink } from "../shared/links.js";
+import { find, findAll, make } from "../shared/make.js";
+import { word } from "../shared/words.js";
 import { BLANK, presenterOf } from "./agreement.js";
-import { hearSlide, showSlide, tellSlide, WINDOW } from "../framed.js";
-import { keyName, releaseFocus } from "../keyboard.js";
-import { knownToken, newToken, stored } from "../stored.js";
+import { hearSlide, showSlide, tellSlide, WINDOW } from "../shared/framed.js";
+import { keyName, releaseFocus } from "../shared/keyboard.js";
+import { knownToken, newToken, stored } from "../shared/stored.js";
 import { DECK, load, nameFrame } from "./frame.js";
 import { relayInk } from "./ink.js";
 import { asTime, paceOf, stepsTo } from "./pace.js";

@@ -1,5 +1,5 @@
 /** The actions of keys and controls, and their descriptions in the help. */
-import { word } from "../words.js";
+import { word } from "../shared/words.js";
 
 /**
  * The actions by name, for `data-do` attributes and the key table. Each module adds its own.

@@ -2,7 +2,7 @@
  * Arranges the texts and images of a slide in the room below its headline. Images are beside or
  * below the text, whichever makes them larger.
  */
-import { find, findAll } from "../make.js";
+import { find, findAll } from "../shared/make.js";
 import { fitText, isEmpty, measureRoom, set, show, sizesOf } from "./fit_text.js";
 import { areaOf, enlarged } from "./images.js";
 

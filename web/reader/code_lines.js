@@ -1,5 +1,5 @@
 /** Indents the rest of each line of code that has to wrap, on a phone or on paper. */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 
 /** How much deeper than its start the rest of a line is, in characters. */
 const HANG = 4;

@@ -1,5 +1,5 @@
 /** The slides of the deck, their numbers and their pages. */
-import { fill, word } from "../words.js";
+import { fill, word } from "../shared/words.js";
 
 /**
  * Parses the states of a deck's slides, in order: `0-2,7,10-30/10` is 0, 1, 2, 7, 10, 20 and 30.

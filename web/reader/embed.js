@@ -1,5 +1,5 @@
 /** Adapts a slide to a frame in somebody else's page. */
-import { find, findAll, make } from "../make.js";
+import { find, findAll, make } from "../shared/make.js";
 import { DO } from "./actions.js";
 
 /** Keeps the frame on this slide, and adds a link to its deck. */

@@ -6,7 +6,7 @@
  * @import { Size } from "./images.js"
  * @typedef {{ main: HTMLElement, text: HTMLElement }} Text
  */
-import { find, findAll } from "../make.js";
+import { find, findAll } from "../shared/make.js";
 import { hangLines } from "./code_lines.js";
 
 /** The parts of the room that a text may fill in the largest size, and in the next one. */

@@ -1,9 +1,9 @@
 /** Navigation from slide to slide. */
-import { pageOfLink } from "../links.js";
-import { find } from "../make.js";
-import { leave } from "../pressed.js";
-import { root } from "../root.js";
-import { fill, word } from "../words.js";
+import { pageOfLink } from "../shared/links.js";
+import { find } from "../shared/make.js";
+import { leave } from "../shared/pressed.js";
+import { root } from "../shared/root.js";
+import { fill, word } from "../shared/words.js";
 import { isRightToLeft } from "./actions.js";
 import { endsOf, isMissing, numberOf, pageOf, states } from "./deck.js";
 import { tool } from "./ink.js";

@@ -7,8 +7,8 @@
  * @typedef {[id?: number, anchor?: number, path?: string]} Mark A stroke of the pen, or with the
  *   id 0 the dot of the pointer. Without a path it removes that mark, and without an id all.
  */
-import { boxOf, find, findAll } from "../make.js";
-import { root } from "../root.js";
+import { boxOf, find, findAll } from "../shared/make.js";
+import { root } from "../shared/root.js";
 import { DO } from "./actions.js";
 import { HEAR, tellTalk } from "./talk.js";
 

@@ -1,8 +1,8 @@
 /** Handles key presses. */
-import { boxOf, find, findAll } from "../make.js";
-import { keyName, press } from "../keyboard.js";
-import { isLeaving, keep, takeKept } from "../pressed.js";
-import { fill, word } from "../words.js";
+import { boxOf, find, findAll } from "../shared/make.js";
+import { keyName, press } from "../shared/keyboard.js";
+import { isLeaving, keep, takeKept } from "../shared/pressed.js";
+import { fill, word } from "../shared/words.js";
 import { actionOf, DO, DO_BY_KEY } from "./actions.js";
 import { jump } from "./go.js";
 import { say } from "./say.js";

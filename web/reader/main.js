@@ -1,7 +1,7 @@
 /** The script of a page without a player. */
-import "../older.js";
-import { find } from "../make.js";
-import { word } from "../words.js";
+import "../shared/older.js";
+import { find } from "../shared/make.js";
+import { word } from "../shared/words.js";
 import { arrange } from "./arrange.js";
 import { startArranging } from "./fit_text.js";
 import { pressKept } from "./keys.js";

@@ -1,6 +1,6 @@
 /** Dialogs, which are created when they open. */
-import { make } from "../make.js";
-import { word } from "../words.js";
+import { make } from "../shared/make.js";
+import { word } from "../shared/words.js";
 import { KEYS } from "./actions.js";
 import { jump } from "./go.js";
 

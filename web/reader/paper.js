@@ -2,7 +2,7 @@
  * Prints the slide with a picture for each sentence of its story. A page contains these pictures as
  * a template, which costs nothing until somebody prints.
  */
-import { find, make } from "../make.js";
+import { find, make } from "../shared/make.js";
 import { isStaying } from "./stay.js";
 
 /** Shows the slide for paper instead of the one on the screen while the browser prints. */

@@ -2,8 +2,8 @@
  * Shows the text of a slide step by step, like the sentences of a story. The step is part of the
  * address, so that a reload, a link and the other window of a talk show the same.
  */
-import { changeAddress } from "../address.js";
-import { find, findAll } from "../make.js";
+import { changeAddress } from "../shared/address.js";
+import { find, findAll } from "../shared/make.js";
 import { markWay, WITHIN } from "./go.js";
 import { isStaying } from "./stay.js";
 import { HEAR, inTalk, isAbove, tellTalk } from "./talk.js";

@@ -12,9 +12,9 @@
  * @property {Record<string, string>} wrong the question on each slide to try again
  * @property {boolean} [hasEnded] whether a slide was seen that was the last at the time
  */
-import { FOLDER } from "../links.js";
-import { find } from "../make.js";
-import { stored } from "../stored.js";
+import { FOLDER } from "../shared/links.js";
+import { find } from "../shared/make.js";
+import { stored } from "../shared/stored.js";
 
 /** Set by the search for the slide that it leads to. */
 export const LOOKUP_KEY = "synod-lookup";

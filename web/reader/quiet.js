@@ -1,5 +1,5 @@
 /** Most controls are only visible while the mouse moves. In full screen, so is the pointer. */
-import { root } from "../root.js";
+import { root } from "../shared/root.js";
 
 /** How long they stay visible, in milliseconds. */
 const VISIBLE_MS = 2500;

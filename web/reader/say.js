@@ -1,5 +1,5 @@
 /** Shows notices to the reader, or to the speaker of a talk. */
-import { find } from "../make.js";
+import { find } from "../shared/make.js";
 import { tellTalk } from "./talk.js";
 
 /**

@@ -1,6 +1,6 @@
 /** Remembers until the window is closed what the reader has guessed. Nothing is sent anywhere. */
-import { FOLDER } from "../links.js";
-import { stored } from "../stored.js";
+import { FOLDER } from "../shared/links.js";
+import { stored } from "../shared/stored.js";
 
 /** Each deck has its own guesses. @param {string} folder */
 const keyOf = (folder) => `synod-guesses ${folder}`;

@@ -1,8 +1,8 @@
 /** The theme, the curtain and full screen. */
-import { find } from "../make.js";
-import { root } from "../root.js";
-import { stored } from "../stored.js";
-import { word } from "../words.js";
+import { find } from "../shared/make.js";
+import { root } from "../shared/root.js";
+import { stored } from "../shared/stored.js";
+import { word } from "../shared/words.js";
 import { say } from "./say.js";
 
 function isDark() {

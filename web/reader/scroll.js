@@ -2,7 +2,7 @@
  * Scrolls a slide in front of an audience, who can read only what the speaker's keys bring into
  * view. The windows of a talk differ in size, so they share positions as fractions.
  */
-import { boxOf, find } from "../make.js";
+import { boxOf, find } from "../shared/make.js";
 
 /** A key scrolls by this part of a box, so that the last lines stay in view. */
 const STEP = 0.75;

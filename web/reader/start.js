@@ -1,8 +1,8 @@
 /** The behaviour that all pages share: keys, navigation, the theme, talks. */
-import { find, findAll } from "../make.js";
-import { cancelLeaving } from "../pressed.js";
-import { root } from "../root.js";
-import { word } from "../words.js";
+import { find, findAll } from "../shared/make.js";
+import { cancelLeaving } from "../shared/pressed.js";
+import { root } from "../shared/root.js";
+import { word } from "../shared/words.js";
 import { DO, KEYS } from "./actions.js";
 import { endsOf, states } from "./deck.js";
 import { startEmbedded } from "./embed.js";

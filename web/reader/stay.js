@@ -8,20 +8,20 @@
  * bookmarked and reloaded. On the disk, no page can take the address of another, so there it is
  * `1.html#5.html`, which first/above.js opens.
  *
- * @import { Asked, Shown } from "../framed.js"
+ * @import { Asked, Shown } from "../shared/framed.js"
  */
-import { find, findAll, make } from "../make.js";
-import { changeAddress } from "../address.js";
-import { keepAwake } from "../awake.js";
-import { markBusy } from "../busy.js";
+import { find, findAll, make } from "../shared/make.js";
+import { changeAddress } from "../shared/address.js";
+import { keepAwake } from "../shared/awake.js";
+import { markBusy } from "../shared/busy.js";
 import {
   hasKeys, hearSlide, inSimulator, showSlide, takeKeys, tellSlide, WINDOW,
-} from "../framed.js";
-import { isRefused } from "../links.js";
-import { isLeaving, keep, leave } from "../pressed.js";
-import { root } from "../root.js";
-import { stored } from "../stored.js";
-import { word } from "../words.js";
+} from "../shared/framed.js";
+import { isRefused } from "../shared/links.js";
+import { isLeaving, keep, leave } from "../shared/pressed.js";
+import { root } from "../shared/root.js";
+import { stored } from "../shared/stored.js";
+import { word } from "../shared/words.js";
 import { drawMark, setTool, tool } from "./ink.js";
 import { isFull, markFull, watchFull } from "./quiet.js";
 import { dropCurtain, liftCurtain, toggleFullscreen } from "./screen.js";

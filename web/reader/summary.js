@@ -1,6 +1,6 @@
 /** Makes the *More* of the last slide the last step of the deck. */
-import { find } from "../make.js";
-import { word } from "../words.js";
+import { find } from "../shared/make.js";
+import { word } from "../shared/words.js";
 import { DO } from "./actions.js";
 import { drawForward, LEAVING, SUMMARY } from "./go.js";
 import { inTalk, shareScrolling, tellTalk } from "./talk.js";

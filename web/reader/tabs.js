@@ -2,10 +2,10 @@
  * The panel beside the picture, and the rule view, which takes turns with it. The reader's choice
  * stays from slide to slide.
  */
-import { boxOf, find, findAll } from "../make.js";
-import { isLeaving } from "../pressed.js";
-import { root } from "../root.js";
-import { stored } from "../stored.js";
+import { boxOf, find, findAll } from "../shared/make.js";
+import { isLeaving } from "../shared/pressed.js";
+import { root } from "../shared/root.js";
+import { stored } from "../shared/stored.js";
 import { BACK, DO, DO_BY_KEY, ON } from "./actions.js";
 import { HEAR, inTalk, tellTalk } from "./talk.js";
 

@@ -1,10 +1,10 @@
 /** Connects a slide with the window of a talk. */
-import { pageOfLink } from "../links.js";
-import { find, findAll } from "../make.js";
-import { press, releaseFocus } from "../keyboard.js";
-import { HOME, isHome } from "../origin.js";
-import { root } from "../root.js";
-import { knownToken, newToken } from "../stored.js";
+import { pageOfLink } from "../shared/links.js";
+import { find, findAll } from "../shared/make.js";
+import { press, releaseFocus } from "../shared/keyboard.js";
+import { HOME, isHome } from "../shared/origin.js";
+import { root } from "../shared/root.js";
+import { knownToken, newToken } from "../shared/stored.js";
 import { DO } from "./actions.js";
 import { pageOf, states } from "./deck.js";
 import { markFull } from "./quiet.js";

@@ -1,5 +1,5 @@
 /** The smaller script of a page with nothing but text: no images to arrange, steps or panels. */
-import "../older.js";
+import "../shared/older.js";
 import { fitText, startArranging } from "./fit_text.js";
 import { pressKept } from "./keys.js";
 import { start } from "./start.js";

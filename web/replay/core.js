@@ -8,19 +8,19 @@
  * 1. input.js calls `run.click(0)`.
  * 2. run.js looks up the baked run that continues with this click, and starts playing it.
  * 3. page.js draws its first shot: the poses of the actors, a frame, and a sentence.
- * 4. ../player/clock.js lets time pass. Messages move in every frame, and the rest of the page
+ * 4. ../slide/clock.js lets time pass. Messages move in every frame, and the rest of the page
  *    changes with each shot.
  *
  * The buttons, the text band, the question and the look of messages are those of the simulating
- * player; ../player/page_run.js has the types through which both use them. For anything that is not
+ * player; ../slide/page_run.js has the types through which both use them. For anything that is not
  * baked, simulator.js opens the same run in `deck.html`.
  */
-import "../older.js";
+import "../shared/older.js";
 import "./words.js";
-import { find } from "../make.js";
-import { addressKeeper } from "../player/address.js";
-import { clockOf } from "../player/clock.js";
-import { followLinks, share } from "../player/links.js";
+import { find } from "../shared/make.js";
+import { addressKeeper } from "../slide/address.js";
+import { clockOf } from "../slide/clock.js";
+import { followLinks, share } from "../slide/links.js";
 import { DO, DO_BY_KEY } from "../reader/actions.js";
 import { pressKept } from "../reader/keys.js";
 import { start } from "../reader/start.js";

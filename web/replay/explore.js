@@ -5,8 +5,8 @@
  * @import { DecodedFilm } from "./film.js"
  * @import { Run } from "./run.js"
  */
-import { find, make } from "../make.js";
-import { DiagramMarker, markSteps } from "../player/panels/event_marks.js";
+import { find, make } from "../shared/make.js";
+import { DiagramMarker, markSteps } from "../slide/panels/event_marks.js";
 import { chosen } from "../reader/tabs.js";
 import { sentenceOf } from "./text.js";
 

@@ -3,7 +3,7 @@
  * format. The page has what runs share only once, so this resolves the indices, and gives each run
  * the shots and steps of its parent up to the moment at which the two part.
  *
- * @import { Film, FilmLine, FilmMessage, FilmRun, FilmView } from "../api.js"
+ * @import { Film, FilmLine, FilmMessage, FilmRun, FilmView } from "../shared/api.js"
  *
  * @typedef {Film["actors"][0] & { id: number }} Actor
  * @typedef {Omit<FilmMessage, "from" | "to"> & { from: Actor, to: Actor }} Message

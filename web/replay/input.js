@@ -4,8 +4,8 @@
  * @import { DecodedFilm } from "./film.js"
  * @import { Run } from "./run.js"
  */
-import { find } from "../make.js";
-import { listenForPresses } from "../player/controls/presses.js";
+import { find } from "../shared/make.js";
+import { listenForPresses } from "../slide/controls/presses.js";
 import { say } from "../reader/say.js";
 
 /** @type {(film: DecodedFilm, run: Run, figures: SVGElement[]) => void} */

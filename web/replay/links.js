@@ -3,7 +3,7 @@
  * `#run=0/1a0.502a1/1200_2.x4f` is a run, a time in it, the format and a check. A link to any run
  * that is not baked goes to the simulator.
  *
- * @import { RunLinks } from "../player/page_run.js"
+ * @import { RunLinks } from "../slide/page_run.js"
  * @import { BakedRun, DecodedFilm } from "./film.js"
  * @import { Run } from "./run.js"
  *
@@ -13,10 +13,10 @@
  * @property {boolean} [plays]
  * @property {boolean} [isOutdated] whether the link was made for another version of the slide
  */
-import { SPEEDS } from "../player/page_run.js";
+import { SPEEDS } from "../slide/page_run.js";
 import { shotAt } from "./film.js";
 import { say } from "../reader/say.js";
-import { word } from "../words.js";
+import { word } from "../shared/words.js";
 import { openInSimulator } from "./simulator.js";
 
 /** From this number on, a link to a beat means the last one, however long the story is. */

@@ -2,7 +2,7 @@
  * Moves the messages of a shot along their wires. The build has painted them, and has chosen their
  * labels; see crates/draw/src/stage/tokens.rs.
  *
- * @import { Frames } from "../player/draw/frames.js"
+ * @import { Frames } from "../slide/draw/frames.js"
  * @import { DecodedFilm, Message } from "./film.js"
  *
  * @typedef {object} Mover a message in the picture
@@ -11,10 +11,10 @@
  * @property {SVGElement | ""} arrow
  * @property {(flights: Record<number, number[]>, now: number) => void} moveTo
  */
-import { markClickable } from "../player/draw/figure_parts.js";
-import { Wire } from "../player/draw/layout.js";
-import { gone, still } from "../player/draw/motion.js";
-import { shape } from "../player/draw/shape.js";
+import { markClickable } from "../slide/draw/figure_parts.js";
+import { Wire } from "../slide/draw/layout.js";
+import { gone, still } from "../slide/draw/motion.js";
+import { shape } from "../slide/draw/shape.js";
 
 /** @type {(element: SVGElement, message: Message, state?: string) => void} */
 export function describeMessage(element, { name, from, to, nth, spoken }, state) {

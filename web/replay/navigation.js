@@ -5,7 +5,7 @@
  * step rejoins the story or the opening, and saves their run. After their run, the reader can go on
  * to the story, and Back then returns to that run.
  *
- * @import { FilmStep } from "../api.js"
+ * @import { FilmStep } from "../shared/api.js"
  * @import { DecodedFilm } from "./film.js"
  * @import { Run } from "./run.js"
  */

@@ -1,21 +1,21 @@
 /**
  * Draws the page of a baked slide at the reader's place in the run.
  *
- * @import { RunLinks } from "../player/page_run.js"
+ * @import { RunLinks } from "../slide/page_run.js"
  * @import { DecodedFilm } from "./film.js"
  * @import { Parts } from "./parts.js"
  * @import { Run } from "./run.js"
  */
-import { find, findAll } from "../make.js";
-import { startCommands } from "../player/commands.js";
-import { ForwardButton } from "../player/controls/forward_button.js";
-import { pauseOffScreen } from "../player/controls/off_screen.js";
-import { RunButtons } from "../player/controls/run_buttons.js";
-import { scrubberOf } from "../player/controls/scrubber.js";
-import { followerOf } from "../player/follow.js";
-import { NO_QUESTION } from "../player/games/question.js";
-import { Narration } from "../player/narration.js";
-import { markListing } from "../player/panels/event_marks.js";
+import { find, findAll } from "../shared/make.js";
+import { startCommands } from "../slide/commands.js";
+import { ForwardButton } from "../slide/controls/forward_button.js";
+import { pauseOffScreen } from "../slide/controls/off_screen.js";
+import { RunButtons } from "../slide/controls/run_buttons.js";
+import { scrubberOf } from "../slide/controls/scrubber.js";
+import { followerOf } from "../slide/follow.js";
+import { NO_QUESTION } from "../slide/question.js";
+import { Narration } from "../slide/narration.js";
+import { markListing } from "../slide/panels/event_marks.js";
 import { showsRule } from "../reader/tabs.js";
 import { exploreOf } from "./explore.js";
 import { shotAt } from "./film.js";
@@ -127,7 +127,7 @@ export class Page {
   }
 }
 
-/** @param {import("../api.js").FilmView} view */
+/** @param {import("../shared/api.js").FilmView} view */
 function drawVerdicts({ judged, reveal }) {
   findAll(".judged").forEach((element, nth) => {
     [element.dataset.holds, element.textContent] = judged[nth];

@@ -2,8 +2,8 @@
  * The parts of the replayer that only some slides need. Each module in `parts/` adds one, and
  * `crates/generator/src/page/slide/baked.rs` decides which of them a page gets.
  *
- * @import { Guess } from "../player/games/guess.js"
- * @import { hintOf } from "../player/hint.js"
+ * @import { Guess } from "../slide/guess.js"
+ * @import { hintOf } from "../slide/hint.js"
  * @import { startSummary } from "../reader/summary.js"
  * @import { DecodedFilm } from "./film.js"
  * @import { Painter } from "./picture.js"

@@ -3,7 +3,7 @@
  * has placed, and moves the messages. Nothing is searched or computed, apart from how far a message
  * has come.
  *
- * @import { FilmLayout, FilmView } from "../api.js"
+ * @import { FilmLayout, FilmView } from "../shared/api.js"
  * @import { DecodedFilm } from "./film.js"
  * @import { Mover } from "./messages.js"
  * @import { PARTS } from "./parts.js"
@@ -11,15 +11,15 @@
  *
  * @typedef {(view: FilmView, now: number, layout: FilmLayout) => void} Painter draws a part
  */
-import { find, findAll } from "../make.js";
-import { emphasize } from "../player/draw/emphasis.js";
+import { find, findAll } from "../shared/make.js";
+import { emphasize } from "../slide/draw/emphasis.js";
 import {
   addPlaySign, animateFill, figureOf, fit, markClickable,
-} from "../player/draw/figure_parts.js";
-import { findMessageOf, Frames } from "../player/draw/frames.js";
-import { shape } from "../player/draw/shape.js";
-import { classify, watchSize } from "../player/draw/stage_parts.js";
-import { fill, word } from "../words.js";
+} from "../slide/draw/figure_parts.js";
+import { findMessageOf, Frames } from "../slide/draw/frames.js";
+import { shape } from "../slide/draw/shape.js";
+import { classify, watchSize } from "../slide/draw/stage_parts.js";
+import { fill, word } from "../shared/words.js";
 import { describeMessage, makeMover } from "./messages.js";
 
 /** The layouts, in the order of the names of a pose. */

@@ -4,8 +4,8 @@
  * @import { DecodedFilm } from "./film.js"
  * @import { Run } from "./run.js"
  */
-import { find, make } from "../make.js";
-import { RulePanel } from "../player/panels/rule_panel.js";
+import { find, make } from "../shared/make.js";
+import { RulePanel } from "../slide/panels/rule_panel.js";
 import { showsRule } from "../reader/tabs.js";
 
 export class RuleView {

@@ -11,11 +11,11 @@
  *     click(1)          0/1a0       380    the click is *pending*, and the run goes on
  *     tick(…)           0/1a0.502a1 502    it has reached the next baked moment
  *
- * Nothing here touches the page or reads a clock. ../player/page_run.js lists what the controls
+ * Nothing here touches the page or reads a clock. ../slide/page_run.js lists what the controls
  * use, and navigation.js goes from step to step and from run to run.
  *
- * @import { FilmExit, FilmStep } from "../api.js"
- * @import { EarlierRun } from "../player/page_run.js"
+ * @import { FilmExit, FilmStep } from "../shared/api.js"
+ * @import { EarlierRun } from "../slide/page_run.js"
  * @import { BakedRun, DecodedFilm, Shot } from "./film.js"
  *
  * @typedef {object} Motion how time passes
@@ -30,7 +30,7 @@
  * @property {number} from the time at which it begins
  * @property {number} leftMs the real time that it still takes
  */
-import { BRANCHES_MAX, nextSpeed } from "../player/page_run.js";
+import { BRANCHES_MAX, nextSpeed } from "../slide/page_run.js";
 import { exitAt, seedOf, shotAt } from "./film.js";
 import { Navigation } from "./navigation.js";
 

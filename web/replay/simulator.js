@@ -2,16 +2,16 @@
  * Gets the same slide from `deck.html`, where it has the simulator and plays any run. If possible,
  * the window stays and shows that in a frame, because a new page would end full screen.
  *
- * @import { Shown } from "../framed.js"
+ * @import { Shown } from "../shared/framed.js"
  */
-import { inSimulator } from "../framed.js";
-import { find, make } from "../make.js";
-import { leave } from "../pressed.js";
+import { inSimulator } from "../shared/framed.js";
+import { find, make } from "../shared/make.js";
+import { leave } from "../shared/pressed.js";
 import { isStaying, shouldStay, stay } from "../reader/stay.js";
 import { chosen } from "../reader/tabs.js";
 import { hereName, tellTalk } from "../reader/talk.js";
-import { root } from "../root.js";
-import { word } from "../words.js";
+import { root } from "../shared/root.js";
+import { word } from "../shared/words.js";
 
 /**
  * Opens a run there, with what the reader has asked for. If the run comes `fromLink`, the reader

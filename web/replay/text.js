@@ -1,13 +1,13 @@
 /**
  * Shows the text below the picture: the caption, or the sentence that the build has written for the
- * reader's place. ../player/narration.js puts it into its box.
+ * reader's place. ../slide/narration.js puts it into its box.
  *
- * @import { FilmLine } from "../api.js"
- * @import { Narration } from "../player/narration.js"
+ * @import { FilmLine } from "../shared/api.js"
+ * @import { Narration } from "../slide/narration.js"
  * @import { Run } from "./run.js"
  */
-import { find, make } from "../make.js";
-import { word } from "../words.js";
+import { find, make } from "../shared/make.js";
+import { word } from "../shared/words.js";
 
 /**
  * The element with the sentence of a line, or else with the author's sentence for a beat.

@@ -4,7 +4,7 @@
  *
  * @import { Line, Shape } from "./types.js"
  */
-import { findAll } from "../make.js";
+import { findAll } from "../shared/make.js";
 import { measureDrawing } from "./drawing.js";
 import { measureBackdrop, measureImage } from "./images.js";
 import { colourOf, contentFrameOf, frameOf, insetsOf, union } from "./measure.js";

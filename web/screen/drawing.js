@@ -4,7 +4,7 @@
  *
  * @import { Frame, Line, Point, Segment, Shape } from "./types.js"
  */
-import { findAll } from "../make.js";
+import { findAll } from "../shared/make.js";
 import { colourOf, group, originOf, union } from "./measure.js";
 import { mapPoints, parsePath } from "./path.js";
 import { styleOf } from "./text.js";

@@ -1,6 +1,6 @@
 /** Chooses the sizes of the texts and images on the sheets of a slide, so that they fit. */
-import { foldRule } from "../fold_rule.js";
-import { find, findAll } from "../make.js";
+import { foldRule } from "../shared/fold_rule.js";
+import { find, findAll } from "../shared/make.js";
 import { narrowDiagrams } from "../paper/diagrams.js";
 import { arrange } from "../reader/arrange.js";
 

@@ -2,7 +2,7 @@
  * Turns the formulas within lines into ordinary text with italics and indices, because an image
  * cannot flow with a line in PowerPoint. A fraction becomes `(a + b)/c`.
  */
-import { findAll, make } from "../make.js";
+import { findAll, make } from "../shared/make.js";
 
 /** The operators that have a space on both sides. */
 const SPACED =

@@ -3,7 +3,7 @@
  *
  * @import { Shape } from "./types.js"
  */
-import { find, findAll, make } from "../make.js";
+import { find, findAll, make } from "../shared/make.js";
 import { rasterize } from "../paper/photos.js";
 import { toLine } from "./formulas.js";
 import { contentFrameOf, frameOf, linkOf } from "./measure.js";

@@ -2,7 +2,7 @@
  * The script of the sheets in the shape of a screen. It fits their texts, and then a browser can
  * print them. At `#pptx`, it also measures them for PowerPoint, and replaces the page with JSON.
  */
-import { find, findAll, make } from "../make.js";
+import { find, findAll, make } from "../shared/make.js";
 import { continueDiagrams } from "../paper/diagrams.js";
 import { keepPhotosSmall } from "../paper/photos.js";
 import { addStagesOfCode, copySheet, takeAnswer } from "../paper/sheets.js";

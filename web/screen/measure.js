@@ -3,7 +3,7 @@
  *
  * @import { Colour, Frame, Link, Shape } from "./types.js"
  */
-import { findAll, make } from "../make.js";
+import { findAll, make } from "../shared/make.js";
 
 /** The corner of the sheet that an element is on. @param {Element} element */
 export const originOf = (element) =>

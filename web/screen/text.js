@@ -3,7 +3,7 @@
  *
  * @import { Paragraph, Run } from "./types.js"
  */
-import { findAll, make } from "../make.js";
+import { findAll, make } from "../shared/make.js";
 import { colourOf, frameOf, linkOf } from "./measure.js";
 
 /** What stands in a line of text, but is no text. */

@@ -1,5 +1,5 @@
 /** The cards of the built-in lessons on the first screen. */
-import { make } from "../make.js";
+import { make } from "../shared/make.js";
 
 /** The name by which the program knows a lesson that has only a cover. */
 export const EMPTY_LESSON = "empty";

@@ -2,10 +2,10 @@
  * A lesson that somebody is writing: takes its files from where they are, lets the program build
  * them, and answers the pages on which it is edited.
  *
- * @import { ExportFormat, LiveStatus, SearchStatus } from "../api.js"
+ * @import { ExportFormat, LiveStatus, SearchStatus } from "../shared/api.js"
  * @import { Store } from "./types.js"
  */
-import { rejection } from "../errors.js";
+import { rejection } from "../shared/errors.js";
 import { lessonAddress, liveName, lockLesson } from "./lock.js";
 import { respondWithPdf } from "./pdf.js";
 import { Program } from "./program.js";

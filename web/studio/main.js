@@ -4,8 +4,8 @@
  *
  * @import { Entry, Files } from "./types.js"
  */
-import { markBusy } from "../busy.js";
-import { find, make } from "../make.js";
+import { markBusy } from "../shared/busy.js";
+import { find, make } from "../shared/make.js";
 import { EMPTY_LESSON, makeCard, showPicture } from "./cards.js";
 import { FolderStore, hasDeck, isEmpty } from "./folder.js";
 import { Lesson, reason, saveCopy } from "./lesson.js";

@@ -1,7 +1,7 @@
 /**
  * Loads the program and asks it questions.
  *
- * @import { StudioEvent, StudioRequest, StudioResponse } from "../api.js"
+ * @import { StudioEvent, StudioRequest, StudioResponse } from "../shared/api.js"
  * @import { Files } from "./types.js"
  */
 import { addressOf } from "./version.js";

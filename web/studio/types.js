@@ -1,5 +1,5 @@
 /**
- * The types of what the studio stores. Those of its messages are in `web/api.d.ts`.
+ * The types of what the studio stores. Those of its messages are in `web/shared/api.d.ts`.
  *
  * @typedef {Record<string, Uint8Array<ArrayBuffer>>} Files files by their path
  *

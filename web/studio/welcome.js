@@ -2,9 +2,9 @@
  * The page that opens when somebody starts Synod with a double click. It looks like the studio, but
  * the program that serves it keeps the lessons.
  *
- * @import { LessonChoice, LessonList } from "../api.js"
+ * @import { LessonChoice, LessonList } from "../shared/api.js"
  */
-import { find, make } from "../make.js";
+import { find, make } from "../shared/make.js";
 import { EMPTY_LESSON, makeCard, showPicture } from "./cards.js";
 
 const { token = "" } = find("script").dataset;

@@ -1,5 +1,5 @@
 //! What a baked page carries: the JSON in its element `#film`. `web/replay/film.js` reads it, and
-//! `web/api.d.ts` is generated from these types.
+//! `web/shared/api.d.ts` is generated from these types.
 //!
 //! A run is a list of *shots*. During a shot nothing changes, except that messages move. A shot
 //! names three things by their indices: the [`View`] of the actors, the [`Sighting`]s of messages,
@@ -199,7 +199,7 @@ pub struct ViewSigns {
     pub notices: usize,
 }
 
-/// The actors that stand out. `web/player/draw/emphasis.js` lifts them, and fades the rest.
+/// The actors that stand out. `web/slide/draw/emphasis.js` lifts them, and fades the rest.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, TS)]
 pub struct Focus {
     /// Those that the sentence points out.

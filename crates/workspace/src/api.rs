@@ -1,6 +1,6 @@
 //! The requests of the editor and their responses.
 //!
-//! Both are JSON. `web/api.d.ts` is generated from these types. A request that only reads gets the
+//! Both are JSON. `web/shared/api.d.ts` is generated from these types. A request that only reads gets the
 //! response of the same name, as do undo and redo; an edit gets [`Response::Saved`]. Any request
 //! can get [`Response::Error`] instead.
 

@@ -1,5 +1,5 @@
 //! Turns the pages of a deck into pages with live reload: they show errors, reload after a change,
-//! and lead to the editor. `web/live.js` is the other side.
+//! and lead to the editor. `web/watch/live.js` is the other side.
 //!
 //! **Invariant:** a script that the deck brings never gets the token with which files are changed.
 //! The editor shows pages that are built without such scripts.

@@ -1,4 +1,4 @@
-//! Generates `web/api.d.ts`, the scripts' view of our requests, responses and scenes, from the
+//! Generates `web/shared/api.d.ts`, the scripts' view of our requests, responses and scenes, from the
 //! Rust types. The scripts also get the table of diagrams and the narrator's constants this way.
 
 #![expect(
@@ -102,7 +102,7 @@ impl TypeVisitor for Declarations {
 
 #[test]
 fn the_types_of_the_scripts_are_up_to_date() {
-    assert_up_to_date("api.d.ts", &generate());
+    assert_up_to_date("shared/api.d.ts", &generate());
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn the_kinds_of_diagrams_in_the_scripts_are_up_to_date() {
     let kind = "/** @type {[string, string][]} */";
     let generated =
         format!("{summary}\n{HEADER}\n{kind}\nexport const DIAGRAM_KINDS = [\n{rows}];\n");
-    assert_up_to_date("diagram_kinds.js", &generated);
+    assert_up_to_date("shared/diagram_kinds.js", &generated);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 /** A reader who does what the slides say, and otherwise goes forward, sees the whole lesson. */
 import { finish, readScene, startRun } from "./deck.mjs";
 import assert from "node:assert/strict";
-import { findForward } from "../../../web/player/controls/forward.js";
+import { findForward } from "../../../web/slide/controls/forward.js";
 
 function open(page, hasTeaser) {
   const scene = readScene(page);

@@ -37,7 +37,7 @@ const POLL_MAX: Duration = Duration::from_millis(100);
 /// Whether the page and its fonts have loaded, which also means that its scripts have started.
 const HAS_LOADED: &str = "document.readyState === 'complete' && document.fonts.status === 'loaded'";
 
-/// A script for a promise that the page has settled, as `web/busy.js` defines it. A page draws in
+/// A script for a promise that the page has settled, as `web/shared/busy.js` defines it. A page draws in
 /// the frame after a change, so it looks again then. During a transition from another page, the
 /// browser lets no click through.
 const IS_SETTLED: &str = "((isIdle) => isIdle() && (document.hidden ||

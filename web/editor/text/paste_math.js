@@ -1,5 +1,5 @@
 /** Converts the formulas in pasted HTML to those of the editor, which are written in LaTeX. */
-import { make } from "../../make.js";
+import { make } from "../../shared/make.js";
 import { mathmlToLatex } from "./mathml.js";
 
 /** MathJax 2 keeps the source of a formula in a script. */

@@ -8,17 +8,17 @@
  * @import { PageState } from "../state.js"
  * @import { Run } from "../types.js"
  */
-import { find } from "../../make.js";
-import { word } from "../../words.js";
+import { find } from "../../shared/make.js";
+import { word } from "../../shared/words.js";
 import { plainText, writtenSentence } from "../caption.js";
-import { startCommands } from "../commands.js";
-import { hintOf } from "../hint.js";
+import { startCommands } from "../../slide/commands.js";
+import { hintOf } from "../../slide/hint.js";
 import { PictureInput } from "../input.js";
 import { closeMenu } from "../menu.js";
-import { ForwardButton } from "./forward_button.js";
-import { pauseOffScreen } from "./off_screen.js";
-import { RunButtons } from "./run_buttons.js";
-import { scrubberOf } from "./scrubber.js";
+import { ForwardButton } from "../../slide/controls/forward_button.js";
+import { pauseOffScreen } from "../../slide/controls/off_screen.js";
+import { RunButtons } from "../../slide/controls/run_buttons.js";
+import { scrubberOf } from "../../slide/controls/scrubber.js";
 
 export class Controls {
   #context;

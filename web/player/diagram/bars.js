@@ -23,7 +23,7 @@
  * @property {Operation} [operation]
  */
 import { fillOfLabel } from "../draw/label_colour.js";
-import { shape } from "../draw/shape.js";
+import { shape } from "../../slide/draw/shape.js";
 
 const TIME_MAX = 1_000_000;
 const TICKS_MAX = 10;

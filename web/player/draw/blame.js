@@ -3,9 +3,9 @@
  *
  * @import { Blame } from "../simulation/blame.js"
  * @import { Figure } from "./figure.js"
- * @import { Shown } from "./layout.js"
+ * @import { Shown } from "../../slide/draw/layout.js"
  */
-import { move, shape } from "./shape.js";
+import { move, shape } from "../../slide/draw/shape.js";
 
 /** The diameter of the sign, in font sizes. */
 const SIGN = 1.3;

@@ -4,7 +4,7 @@
  * @import { Value } from "../types.js"
  * @import { Palette } from "./palette.js"
  */
-import { setData } from "./shape.js";
+import { setData } from "../../slide/draw/shape.js";
 import { show, withDashes } from "../simulation/evaluate.js";
 
 /**

@@ -3,12 +3,12 @@
  *
  * @import { Act, Envelope, Item, Move, Scene } from "../types.js"
  */
-import { fill, word } from "../../words.js";
+import { fill, word } from "../../shared/words.js";
 import { doesOf } from "../simulation/faults.js";
 import { idOf } from "../simulation/moves.js";
 import { clickOf, doableTo, itemsOfFaults } from "../simulation/offers.js";
 import { carriedBy, textOf } from "../simulation/story.js";
-import { markClickable } from "./figure_parts.js";
+import { markClickable } from "../../slide/draw/figure_parts.js";
 
 /**
  * @typedef {object} About what an element stands for

@@ -2,7 +2,7 @@
  * Updates the figure of an actor: what its registers hold, whether it is up, and what a click does.
  * crates/draw/src/parts/figure.rs draws the figure.
  *
- * @import { ActorSlots } from "../../api.js"
+ * @import { ActorSlots } from "../../shared/api.js"
  * @import { Act, Actor, Happening, Held, Parts, Scene } from "../types.js"
  * @import { Phrase } from "./actor_name.js"
  * @import { Palette } from "./palette.js"
@@ -15,15 +15,15 @@
  * @property {string | undefined} fill the colour of its main value
  * @property {number[] | undefined} blamed its registers that break a claim, if it is to blame
  */
-import { find, findAll } from "../../make.js";
-import { word } from "../../words.js";
+import { find, findAll } from "../../shared/make.js";
+import { word } from "../../shared/words.js";
 import { joinName, unseen, visible } from "./actor_name.js";
 import { ABOUT, makeClickable } from "./clickable.js";
-import { addPlaySign, animateFill } from "./figure_parts.js";
+import { addPlaySign, animateFill } from "../../slide/draw/figure_parts.js";
 import { raw, same, show, withDashes } from "../simulation/evaluate.js";
 import { membersOf } from "../simulation/knowledge.js";
 import { clickOf, hasCrashSign } from "../simulation/offers.js";
-import { move, setData, shape } from "./shape.js";
+import { move, setData, shape } from "../../slide/draw/shape.js";
 import { SPLIT_OFF } from "../simulation/world.js";
 
 /** The text of an element, or an empty string if there is none. @param {Element | null} element */

@@ -11,11 +11,11 @@
  * - Anything else has no frame: the reader's own run, a changed protocol, or one actor's view.
  *
  * @import { Beat, Scene } from "../types.js"
- * @import { Frame } from "./frames.js"
+ * @import { Frame } from "../../slide/draw/frames.js"
  * @import { View } from "./stage.js"
  */
-import { commonLayers } from "./frames.js";
-import { gone } from "./motion.js";
+import { commonLayers } from "../../slide/draw/frames.js";
+import { gone } from "../../slide/draw/motion.js";
 
 /** How long after its last event a beat gets its frame, in milliseconds of the run. */
 const CALM_MS = 250;

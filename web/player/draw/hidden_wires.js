@@ -1,5 +1,5 @@
 /** Takes wires out of the way of arrows. */
-import { find, findAll } from "../../make.js";
+import { find, findAll } from "../../shared/make.js";
 
 /**
  * Hides the unused wires that would confuse the arrows of a frame: one between two opposite arrows,

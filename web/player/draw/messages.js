@@ -1,9 +1,9 @@
 /**
  * Moves the messages of a moment along their wires, and decides which of them have labels.
  *
- * @import { Point } from "../../api.js"
+ * @import { Point } from "../../shared/api.js"
  * @import { Envelope, Scene } from "../types.js"
- * @import { Shown, Wire } from "./layout.js"
+ * @import { Shown, Wire } from "../../slide/draw/layout.js"
  * @import { Reason } from "./reason.js"
  * @import { Seen } from "./visible_messages.js"
  *
@@ -17,9 +17,9 @@
  * @property {(envelope: Envelope, points: Point[]) => number} reachOf the part of its wire that a
  *   message can cover before a wall stops it
  */
-import { overlaps } from "./layout.js";
+import { overlaps } from "../../slide/draw/layout.js";
 import { reasonIn } from "./reason.js";
-import { shape } from "./shape.js";
+import { shape } from "../../slide/draw/shape.js";
 import { Token } from "./token.js";
 
 /** The most different messages that all get labels. The copies of a broadcast count as one. */

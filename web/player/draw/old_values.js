@@ -3,16 +3,16 @@
  * else beside their card. The frames of the story have their own, from
  * crates/draw/src/frame/replaced.rs.
  *
- * @import { Rect } from "../../api.js"
+ * @import { Rect } from "../../shared/api.js"
  * @import { AnnotatedMoment, Happening } from "../types.js"
  * @import { Figure } from "./figure.js"
- * @import { Shown } from "./layout.js"
+ * @import { Shown } from "../../slide/draw/layout.js"
  */
-import { find, findAll } from "../../make.js";
-import { fill, word } from "../../words.js";
+import { find, findAll } from "../../shared/make.js";
+import { fill, word } from "../../shared/words.js";
 import { withDashes } from "../simulation/evaluate.js";
-import { overlaps } from "./layout.js";
-import { move, shape } from "./shape.js";
+import { overlaps } from "../../slide/draw/layout.js";
+import { move, shape } from "../../slide/draw/shape.js";
 
 /** The gap between an old value and what it stands beside. */
 const GAP = 4;

@@ -2,19 +2,19 @@
  * Marks sets of actors with brackets or halos, in the step that is about them. The frames
  * of the story have their own, from crates/draw/src/frame/outline.rs.
  *
- * @import { ActorSlots, Point, Rect } from "../../api.js"
+ * @import { ActorSlots, Point, Rect } from "../../shared/api.js"
  * @import { Actor, Happening, Moment, Scene, World } from "../types.js"
  * @import { Figure } from "./figure.js"
- * @import { Shown } from "./layout.js"
+ * @import { Shown } from "../../slide/draw/layout.js"
  *
  * @typedef {{ members: Actor[], name: string, fill: string | undefined }} Outline
  */
-import { find } from "../../make.js";
+import { find } from "../../shared/make.js";
 import { changedRegisters } from "../simulation/subject.js";
 import { membersOf } from "../simulation/knowledge.js";
 import { saysSuccess } from "../simulation/sign.js";
-import { toCorner } from "./layout.js";
-import { setData, shape } from "./shape.js";
+import { toCorner } from "../../slide/draw/layout.js";
+import { setData, shape } from "../../slide/draw/shape.js";
 
 /** The gap between a card and its tick, and the width of a halo. */
 const [TICK_GAP, HALO] = [5, 6];

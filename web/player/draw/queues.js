@@ -2,22 +2,22 @@
  * Shows the messages of a game, which wait until the reader delivers them: in slots at their
  * receivers, or on a phone in one list below the picture.
  *
- * @import { Rect } from "../../api.js"
+ * @import { Rect } from "../../shared/api.js"
  * @import { Actor, Envelope, Item, Moment, Scene } from "../types.js"
- * @import { Shown } from "./layout.js"
+ * @import { Shown } from "../../slide/draw/layout.js"
  *
  * @typedef {(envelope: Envelope) => Record<string, string>} StyleOf
  */
-import { find, findAll, make } from "../../make.js";
-import { counted, word } from "../../words.js";
+import { find, findAll, make } from "../../shared/make.js";
+import { counted, word } from "../../shared/words.js";
 import { doesOf } from "../simulation/faults.js";
 import { idOf } from "../simulation/moves.js";
 import { doableTo } from "../simulation/offers.js";
 import { textOf } from "../simulation/story.js";
 import { ABOUT, makeClickable, offerMessage } from "./clickable.js";
-import { move, shape } from "./shape.js";
+import { move, shape } from "../../slide/draw/shape.js";
 import { MESSAGES_MAX } from "../playback/source.js";
-import { still } from "./motion.js";
+import { still } from "../../slide/draw/motion.js";
 
 /** How long a delivered message takes into its receiver, in milliseconds. */
 const DELIVERY_MS = 250;

@@ -4,17 +4,17 @@
  *
  * @import { Envelope, Happening, Value } from "../types.js"
  * @import { Figure } from "./figure.js"
- * @import { Shown } from "./layout.js"
+ * @import { Shown } from "../../slide/draw/layout.js"
  *
  * @typedef {object} Reason
  * @property {Happening} event
  * @property {number[]} registers those of its actor that have decided
  * @property {string[]} [halves] the comparison, if it is drawn: `1 <` and `promised 2`
  */
-import { findAll } from "../../make.js";
+import { findAll } from "../../shared/make.js";
 import { abbreviate } from "../simulation/trace.js";
-import { toCorner } from "./layout.js";
-import { shape } from "./shape.js";
+import { toCorner } from "../../slide/draw/layout.js";
+import { shape } from "../../slide/draw/shape.js";
 
 /**
  * Puts a comparison into the words of the picture, as crates/scene/src/picture/frames/reason.rs

@@ -4,17 +4,17 @@
  * arrow for each message.
  *
  * @import { Actor, Envelope, Happening, Moment, Scene, Timeline } from "../types.js"
- * @import { Rect as Box } from "../../api.js"
+ * @import { Rect as Box } from "../../shared/api.js"
  * @typedef {[x: number, y: number]} Point
  */
 import { pictured, same, withDashes } from "../simulation/evaluate.js";
 import { isOverLimit } from "../simulation/limit.js";
 import { textOf } from "../simulation/story.js";
-import { overlaps } from "./layout.js";
+import { overlaps } from "../../slide/draw/layout.js";
 import { fillOfLabel } from "./label_colour.js";
-import { gone, still } from "./motion.js";
+import { gone, still } from "../../slide/draw/motion.js";
 import { Palette } from "./palette.js";
-import { shape } from "./shape.js";
+import { shape } from "../../slide/draw/shape.js";
 
 const STEPS_MIN = 6;
 const STEPS_MORE = 4;

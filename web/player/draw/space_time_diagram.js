@@ -4,8 +4,8 @@
  *
  * @import { Actor, Envelope, Happening, Held, Scene, Told, Verdict } from "../types.js"
  */
-import { find } from "../../make.js";
-import { shape } from "./shape.js";
+import { find } from "../../shared/make.js";
+import { shape } from "../../slide/draw/shape.js";
 import { textOf } from "../simulation/story.js";
 
 /** The width of a letter and the height of a line, in units. */

@@ -6,10 +6,10 @@
  * @import { Signs } from "../playback/source.js"
  * @import { Blame } from "../simulation/blame.js"
  * @import { Reason } from "./reason.js"
- * @import { Frame } from "./frames.js"
- * @import { Shown } from "./layout.js"
+ * @import { Frame } from "../../slide/draw/frames.js"
+ * @import { Shown } from "../../slide/draw/layout.js"
  * @import { Side } from "./wall.js"
- * @import { PictureData, Point } from "../../api.js"
+ * @import { PictureData, Point } from "../../shared/api.js"
  *
  * @typedef {object} Shot all that the picture is drawn from
  * @property {Timeline} played
@@ -30,27 +30,27 @@
  * @typedef {Shot & { moment: AnnotatedMoment, recent: Happening[], moves: boolean }} View a shot,
  *   with the state of the run at its time, and the events that are highlighted
  */
-import { find, findAll } from "../../make.js";
+import { find, findAll } from "../../shared/make.js";
 import { diagramOf } from "../diagram/tools.js";
 import { signsOf } from "./blame.js";
 import { offerMessage } from "./clickable.js";
-import { emphasize } from "./emphasis.js";
+import { emphasize } from "../../slide/draw/emphasis.js";
 import { Figure } from "./figure.js";
-import { fit } from "./figure_parts.js";
+import { fit } from "../../slide/draw/figure_parts.js";
 import { same } from "../simulation/evaluate.js";
 import { chooseFrame } from "./frame_choice.js";
-import { findMessageOf, Frames } from "./frames.js";
+import { findMessageOf, Frames } from "../../slide/draw/frames.js";
 import { seenBy } from "../simulation/knowledge.js";
-import { findLayout } from "./layout.js";
+import { findLayout } from "../../slide/draw/layout.js";
 import { Messages } from "./messages.js";
-import { still } from "./motion.js";
+import { still } from "../../slide/draw/motion.js";
 import { oldValuesOf } from "./old_values.js";
 import { Palette } from "./palette.js";
 import { reasonOf } from "./reason.js";
-import { shape } from "./shape.js";
+import { shape } from "../../slide/draw/shape.js";
 import { textOf } from "../simulation/story.js";
 import { hideWiresUnderArrows } from "./hidden_wires.js";
-import { classify, watchSize } from "./stage_parts.js";
+import { classify, watchSize } from "../../slide/draw/stage_parts.js";
 import { seenIn } from "./visible_messages.js";
 import { cutOffEndpoint } from "../simulation/world.js";
 

@@ -2,12 +2,12 @@
  * Chooses the set whose progress each actor shows. `list_tallies` in
  * crates/bake/src/shots/views.rs does the same for baked runs.
  *
- * @import { TallyData } from "../../api.js"
+ * @import { TallyData } from "../../shared/api.js"
  * @import { Scene, World } from "../types.js"
  * @import { Figure } from "./figure.js"
- * @import { Shown } from "./layout.js"
+ * @import { Shown } from "../../slide/draw/layout.js"
  */
-import { tallyBoxesOf } from "./tally_boxes.js";
+import { tallyBoxesOf } from "../../slide/draw/tally_boxes.js";
 
 /**
  * Returns a function that draws the tallies of a world into `layer`, or none.

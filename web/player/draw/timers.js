@@ -2,10 +2,10 @@
  * Finds out how much is left of the timers of actors.
  *
  * @import { Actor, Due, Moment, Scene, Timeline } from "../types.js"
- * @import { Shown } from "./layout.js"
+ * @import { Shown } from "../../slide/draw/layout.js"
  */
 import { isTimed } from "../simulation/world.js";
-import { timerBarsOf } from "./timer_bars.js";
+import { timerBarsOf } from "../../slide/draw/timer_bars.js";
 
 /**
  * The remaining part of each actor's timer at a moment, from 1 down to 0. If an actor has several

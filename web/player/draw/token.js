@@ -2,9 +2,9 @@
  * Draws a message as a dart, and perhaps as a label on an arrow. It looks like those of
  * crates/draw/src/parts/messages.rs.
  *
- * @import { Rect } from "../../api.js"
+ * @import { Rect } from "../../shared/api.js"
  * @import { Envelope, Scene } from "../types.js"
- * @import { Shown, Wire } from "./layout.js"
+ * @import { Shown, Wire } from "../../slide/draw/layout.js"
  * @import { Seen } from "./visible_messages.js"
  *
  * @typedef {object} Wrapping a way to write a label
@@ -15,9 +15,9 @@
  */
 import { textOf } from "../simulation/story.js";
 import { offerMessage } from "./clickable.js";
-import { toCorner } from "./layout.js";
+import { toCorner } from "../../slide/draw/layout.js";
 import { listWrappings } from "./line_breaks.js";
-import { move, shape, update } from "./shape.js";
+import { move, shape, update } from "../../slide/draw/shape.js";
 
 /** The font size for which darts and arrowheads are drawn. */
 const BASE_FONT_SIZE = 22;

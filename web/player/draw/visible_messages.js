@@ -13,7 +13,7 @@
 import { MESSAGES_MAX } from "../playback/source.js";
 import { heldIn } from "../simulation/timeline.js";
 import { textOf } from "../simulation/story.js";
-import { gone, still } from "./motion.js";
+import { gone, still } from "../../slide/draw/motion.js";
 
 /**
  * Whether a sentence has the name of a message as a word, or the first word of its text. One more

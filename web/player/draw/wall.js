@@ -6,14 +6,14 @@
  * The frames of the story have their own, from crates/draw/src/frame/wall.rs.
  *
  * @import { Actor, World } from "../types.js"
- * @import { Point, Rect } from "../../api.js"
- * @import { Shown } from "./layout.js"
+ * @import { Point, Rect } from "../../shared/api.js"
+ * @import { Shown } from "../../slide/draw/layout.js"
  *
  * @typedef {(point: Point) => number} Side negative on one side of a wall, positive on the other
  */
-import { word } from "../../words.js";
+import { word } from "../../shared/words.js";
 import { SPLIT_OFF } from "../simulation/world.js";
-import { shape } from "./shape.js";
+import { shape } from "../../slide/draw/shape.js";
 
 /** The distance between the points at which the side is looked up, in units of the picture. */
 const GRID = 9;

@@ -6,8 +6,8 @@
  * @import { GameStatus } from "./games.js"
  */
 import { DO } from "../../reader/actions.js";
-import { counted, fill, word } from "../../words.js";
-import { find, findAll, make } from "../../make.js";
+import { counted, fill, word } from "../../shared/words.js";
+import { find, findAll, make } from "../../shared/make.js";
 import { say } from "../../reader/say.js";
 import { HEAR, tellTalk } from "../../reader/talk.js";
 import { deadEndsOf } from "./dead_end.js";

@@ -4,8 +4,8 @@
  * @import { Actor, Click, Run, Scene } from "../types.js"
  */
 import { DO } from "../../reader/actions.js";
-import { fill, word } from "../../words.js";
-import { findAll, make } from "../../make.js";
+import { fill, word } from "../../shared/words.js";
+import { findAll, make } from "../../shared/make.js";
 import { listedRule, struckLines } from "../listing.js";
 import { falseGuard, isDeadEnd } from "../simulation/dead_end.js";
 import { attempt, spoken } from "../simulation/evaluate.js";

@@ -17,8 +17,8 @@
  * @property {boolean} isInVain whether the reader has been told that it cannot be won at all
  * @property {boolean} isUnsolved whether the reader has yet to see the answer
  */
-import { find } from "../../make.js";
-import { NO_QUESTION } from "./question.js";
+import { find } from "../../shared/make.js";
+import { NO_QUESTION } from "../../slide/question.js";
 
 /** @type {GameStatus} */
 const NO_STATUS = { remarks: [], isInVain: false, isUnsolved: false };

@@ -1,6 +1,6 @@
 /** Shows the link that a student hands in, with a button that copies it. */
-import { fill, word } from "../../words.js";
-import { make } from "../../make.js";
+import { fill, word } from "../../shared/words.js";
+import { make } from "../../shared/make.js";
 import { panel } from "../../reader/panels.js";
 
 /** @type {(link: string, id: string, isGoalReached: boolean) => void} */

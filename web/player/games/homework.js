@@ -8,8 +8,8 @@
  * @import { Game } from "./games.js"
  * @import { Homework, Run, Scene, SceneData } from "../types.js"
  */
-import { counted, word } from "../../words.js";
-import { find } from "../../make.js";
+import { counted, word } from "../../shared/words.js";
+import { find } from "../../shared/make.js";
 import { DO } from "../../reader/actions.js";
 import { say } from "../../reader/say.js";
 import { normalizeId, versionIndex, writeHandIn } from "./hand_in.js";

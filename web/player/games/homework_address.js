@@ -6,8 +6,8 @@
  * @property {string} id the student whose work it holds
  * @property {string} [run] the moves, as the fragment of an ordinary link
  */
-import { changeAddress } from "../../address.js";
-import { fill, word } from "../../words.js";
+import { changeAddress } from "../../shared/address.js";
+import { fill, word } from "../../shared/words.js";
 import { say } from "../../reader/say.js";
 import { hereName, isAbove, tellTalk } from "../../reader/talk.js";
 import { readHandIn } from "./hand_in.js";

@@ -4,8 +4,8 @@
  *
  * @import { Run, Scene } from "../types.js"
  */
-import { FOLDER } from "../../links.js";
-import { stored } from "../../stored.js";
+import { FOLDER } from "../../shared/links.js";
+import { stored } from "../../shared/stored.js";
 import { fromFragment } from "../simulation/link.js";
 import { beginsWith } from "../simulation/moves.js";
 

@@ -3,8 +3,8 @@
  *
  * @import { Scene } from "../types.js"
  */
-import { findAll, make } from "../../make.js";
-import { fill, word } from "../../words.js";
+import { findAll, make } from "../../shared/make.js";
+import { fill, word } from "../../shared/words.js";
 
 /** The parts of a slide in which an author may name actors. */
 const TEXTS = "main > h1, #picture, [role=status], #more, .goal";

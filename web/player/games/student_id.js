@@ -1,9 +1,9 @@
 /** Remembers the ID that a student has typed, and refuses moves until there is one. */
-import { word } from "../../words.js";
-import { COURSE } from "../../links.js";
-import { find } from "../../make.js";
+import { word } from "../../shared/words.js";
+import { COURSE } from "../../shared/links.js";
+import { find } from "../../shared/make.js";
 import { say } from "../../reader/say.js";
-import { stored } from "../../stored.js";
+import { stored } from "../../shared/stored.js";
 
 /** Returns the ID that was last typed in this browser, or else "". */
 export const loadOwnId = () =>

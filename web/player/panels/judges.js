@@ -3,7 +3,7 @@
  *
  * @import { AnnotatedMoment } from "../types.js"
  */
-import { findAll } from "../../make.js";
+import { findAll } from "../../shared/make.js";
 
 /**
  * Updates the verdicts beside the picture: whether each claim holds at this moment. Once a claim

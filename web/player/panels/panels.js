@@ -6,7 +6,7 @@
  * @import { PageState } from "../state.js"
  * @import { Actor } from "../types.js"
  */
-import { find } from "../../make.js";
+import { find } from "../../shared/make.js";
 import { chosen, showsRule } from "../../reader/tabs.js";
 import { listingOf } from "../listing.js";
 import { show } from "../simulation/evaluate.js";

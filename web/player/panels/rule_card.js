@@ -5,8 +5,8 @@
  * @import { Happening, Scene } from "../types.js"
  * @import { Line, Trace } from "../simulation/trace.js"
  */
-import { find, findAll, make } from "../../make.js";
-import { word } from "../../words.js";
+import { find, findAll, make } from "../../shared/make.js";
+import { word } from "../../shared/words.js";
 import { Palette } from "../draw/palette.js";
 import { abbreviate } from "../simulation/trace.js";
 

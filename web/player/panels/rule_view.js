@@ -5,14 +5,14 @@
  * @import { Actor, Beat, Happening, Run, Scene } from "../types.js"
  * @import { Reason } from "../draw/reason.js"
  */
-import { find, findAll } from "../../make.js";
+import { find, findAll } from "../../shared/make.js";
 import { showsRule } from "../../reader/tabs.js";
-import { figureOf } from "../draw/figure_parts.js";
+import { figureOf } from "../../slide/draw/figure_parts.js";
 import { describeComparison } from "../draw/reason.js";
 import { struckLines } from "../listing.js";
 import { isNamedIn } from "../draw/visible_messages.js";
 import { RuleCard } from "./rule_card.js";
-import { RulePanel } from "./rule_panel.js";
+import { RulePanel } from "../../slide/panels/rule_panel.js";
 import { endOf, eventsOf } from "../simulation/story_timing.js";
 import { changedLines, oneChanged } from "../simulation/strike.js";
 import {

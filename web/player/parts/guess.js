@@ -1,5 +1,5 @@
 /** Adds a question and its answers to the player. */
-import { Guess } from "../games/guess.js";
+import { Guess } from "../../slide/guess.js";
 import { PARTS } from "../parts.js";
 import { endsLikeStory } from "../source/ends_like_story.js";
 

@@ -8,7 +8,7 @@
  * @import { Recording } from "./recording.js"
  * @import { Strikes } from "./strikes.js"
  */
-import { BRANCHES_MAX } from "../page_run.js";
+import { BRANCHES_MAX } from "../../slide/page_run.js";
 
 export class Branches {
   #strikes;

@@ -4,7 +4,7 @@
  * A talk has two windows that mirror each other. They exchange the same description that a link
  * contains, and each then plays by its own clock. A change is *news* if the other window has to be
  * sent it. What came from there is never news, or the two would echo each other forever.
- * ../links.js does the sending and receiving.
+ * ../../slide/links.js does the sending and receiving.
  *
  * @import { Linked, Scene } from "../types.js"
  * @import { Branches } from "./branches.js"

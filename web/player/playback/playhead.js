@@ -12,7 +12,7 @@
  * @import { Phase } from "./recording.js"
  * @import { SharedPast, Source } from "./source.js"
  */
-import { nextSpeed, SPEEDS } from "../page_run.js";
+import { nextSpeed, SPEEDS } from "../../slide/page_run.js";
 import { beatAt, endOf, telling } from "../simulation/story_timing.js";
 import { FIRST_INSTANT, justAfter } from "./instants.js";
 import { chosenMode, nextMode, PAUSED } from "./mode.js";

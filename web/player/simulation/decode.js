@@ -24,10 +24,10 @@
  * either script with an older one. Each diagram therefore reads its own settings, and evaluate.js
  * and syntax.js name the parts of expressions.
  *
- * The arrays are declared in ../../api.d.ts, which is generated from Rust. Read on in scene.js,
- * which adds the actors and their first state to the result.
+ * The arrays are declared in ../../shared/api.d.ts, which is generated from Rust.
+ * Read on in scene.js, which adds the actors and their first state to the result.
  *
- * @import * as Wire from "../../api.js"
+ * @import * as Wire from "../../shared/api.js"
  * @import { Click, Move } from "./moves.js"
  * @import { Expr, Part, Program, Rule, WireScene } from "../types.js"
  *

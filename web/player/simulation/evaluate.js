@@ -10,7 +10,7 @@
  * @import { Actor, Constant, Expr, Frame, List, Part, Rule, Scene, Statement,
  *   Value } from "../types.js"
  */
-import { fill, word } from "../../words.js";
+import { fill, word } from "../../shared/words.js";
 
 /** An error in a computation, such as taking the first item of an empty list. */
 export class Fault extends Error {}

@@ -4,7 +4,7 @@
  *
  * @import { Act, Scene } from "../types.js"
  */
-import { word } from "../../words.js";
+import { word } from "../../shared/words.js";
 
 /** @type {(scene: Pick<Scene, "faults">, name: string) => Scene["faults"][number] | undefined} */
 export const faultOf = ({ faults }, name) => faults.find((one) => one.name === name);

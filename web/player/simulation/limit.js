@@ -4,7 +4,7 @@
  *
  * @import { Happening, Scene, Timeline, Trigger } from "../types.js"
  */
-import { fill, word } from "../../words.js";
+import { fill, word } from "../../shared/words.js";
 import { attempt, same } from "./evaluate.js";
 import { apply, isByHand, nextActivity } from "./world.js";
 

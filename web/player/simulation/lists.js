@@ -5,7 +5,7 @@
  * @import { Actor, List, Scene, Value } from "../types.js"
  * @import { Computation, Functions } from "./evaluate.js"
  */
-import { fill, word } from "../../words.js";
+import { fill, word } from "../../shared/words.js";
 import {
   actual, asked, compile, computed, everyone, EXPRESSIONS, fault, FUNCTIONS, members, numeric,
   same,

@@ -5,7 +5,7 @@
  *
  * @typedef {"handle" | Choice} Activity handling a waiting message, or an action
  */
-import { fill, word } from "../../words.js";
+import { fill, word } from "../../shared/words.js";
 import { attempt, chosen, same } from "./evaluate.js";
 import { doesOf, offered } from "./faults.js";
 import { textOf } from "./story.js";

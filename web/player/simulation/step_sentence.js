@@ -4,7 +4,7 @@
  *
  * @import { BareEvent, Envelope, Scene, Statement, Value } from "../types.js"
  */
-import { fill, word } from "../../words.js";
+import { fill, word } from "../../shared/words.js";
 import { chosen, joined, pictured, spoken, withDashes } from "./evaluate.js";
 import { statementsIn } from "./syntax.js";
 

@@ -3,7 +3,7 @@
  *
  * @import { Actor, Envelope, Happening, Scene, Story, Timeline, Told, Verdict } from "../types.js"
  */
-import { fill, word } from "../../words.js";
+import { fill, word } from "../../shared/words.js";
 import { show, withDashes } from "./evaluate.js";
 import { faultOf } from "./faults.js";
 import { endOf, eventsOf } from "./story_timing.js";

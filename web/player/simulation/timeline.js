@@ -6,7 +6,7 @@
  * @import { Actor, Choice, Click, Due, Duration, Ending, Envelope, Happening, Moment, Pending,
  *   Scene, Trigger, Verdict, What } from "../types.js"
  */
-import { fill, word } from "../../words.js";
+import { fill, word } from "../../shared/words.js";
 import { annotate, AnnotatedMoment } from "./annotations.js";
 import { attempt, fault, same, show } from "./evaluate.js";
 import { limitReached } from "./limit.js";

@@ -28,7 +28,7 @@
  * @property {Line[]} lines
  * @property {Value[]} values those of the message, or the parameter of the action
  */
-import { fill, word } from "../../words.js";
+import { fill, word } from "../../shared/words.js";
 import { attempt, same, show, value } from "./evaluate.js";
 import { asBinary, isConstant, registersIn, statementsIn } from "./syntax.js";
 import { isBeginning } from "./world.js";

@@ -6,7 +6,7 @@
  *   Read, Verdict, World } from "../types.js"
  * @import { RoleRegister } from "./decode.js"
  */
-import { fill, word } from "../../words.js";
+import { fill, word } from "../../shared/words.js";
 import { constantOf, MISSING, same, show, text, valueOrMissing } from "./evaluate.js";
 import { capitalized } from "./story.js";
 import { isBeginning } from "./world.js";

@@ -16,7 +16,7 @@
  * @import { Milestone } from "./milestones.js"
  * @import { Sentence } from "../playback/steps.js"
  */
-import { word } from "../../words.js";
+import { word } from "../../shared/words.js";
 import { readingMs } from "../playback/pace.js";
 import { saysFailure } from "../simulation/sign.js";
 import { changedRegisters } from "../simulation/subject.js";

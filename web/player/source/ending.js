@@ -6,7 +6,7 @@
  *
  * @typedef {{ words: string, event?: Happening, note?: string }} LastWords
  */
-import { fill, word } from "../../words.js";
+import { fill, word } from "../../shared/words.js";
 import { attempt, joined, spoken } from "../simulation/evaluate.js";
 import { isGame } from "../simulation/offers.js";
 import { saysSuccess } from "../simulation/sign.js";

@@ -40,7 +40,7 @@
  *
  * @typedef {Said & { outcome?: "broken" | "reached" | "won", readonly asks: Request }} Line
  */
-import { counted, fill, word } from "../../words.js";
+import { counted, fill, word } from "../../shared/words.js";
 import { AS_WRITTEN, MESSAGES_MAX } from "../playback/source.js";
 import { comesTrue, firstChangedBeat, isDoubtful } from "../simulation/divergence.js";
 import { isAction } from "../simulation/moves.js";

@@ -4,7 +4,7 @@
  * @import { Actor, Click, Happening, Move, Scene, Timeline } from "../types.js"
  * @import { PlayedRun } from "../playback/source.js"
  */
-import { fill, word } from "../../words.js";
+import { fill, word } from "../../shared/words.js";
 import { WORK_MAX } from "../playback/source.js";
 import { attempt, spoken } from "../simulation/evaluate.js";
 import { offered } from "../simulation/faults.js";

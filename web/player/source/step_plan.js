@@ -6,7 +6,7 @@
  * @import { Sentence, Step } from "../playback/steps.js"
  * @import { Milestone } from "./milestones.js"
  */
-import { fill, word } from "../../words.js";
+import { fill, word } from "../../shared/words.js";
 import { countWords } from "../playback/pace.js";
 import { stepsOfStory } from "../playback/steps.js";
 import { show } from "../simulation/evaluate.js";

@@ -1,6 +1,6 @@
 /** Adds the poster of a cover to the replayer. Its opening has one exit, which starts everybody. */
-import { find } from "../../make.js";
-import { addStartButton } from "../../player/controls/start_button.js";
+import { find } from "../../shared/make.js";
+import { addStartButton } from "../../slide/controls/start_button.js";
 import { PARTS } from "../parts.js";
 
 PARTS.startCover = ({ openings: [{ exits: [exit] }] }, run) => {

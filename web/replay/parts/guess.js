@@ -1,5 +1,5 @@
 /** Adds a question and its answers to the replayer. */
-import { Guess } from "../../player/games/guess.js";
+import { Guess } from "../../slide/guess.js";
 import { PARTS } from "../parts.js";
 
 PARTS.startGuess = (film, run) => new Guess(run, {

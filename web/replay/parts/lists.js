@@ -1,10 +1,10 @@
 /**
  * Adds lists that are too long for their cells to the replayer.
  *
- * @import { FilmView } from "../../api.js"
+ * @import { FilmView } from "../../shared/api.js"
  */
-import { find } from "../../make.js";
-import { showWhole } from "../../player/draw/whole_list.js";
+import { find } from "../../shared/make.js";
+import { showWhole } from "../../slide/draw/whole_list.js";
 import { PARTS } from "../parts.js";
 
 PARTS.painters.push((svg, figures) => {

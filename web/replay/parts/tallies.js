@@ -1,7 +1,7 @@
 /** Adds tallies to the replayer. */
-import { find } from "../../make.js";
-import { shape } from "../../player/draw/shape.js";
-import { tallyBoxesOf } from "../../player/draw/tally_boxes.js";
+import { find } from "../../shared/make.js";
+import { shape } from "../../slide/draw/shape.js";
+import { tallyBoxesOf } from "../../slide/draw/tally_boxes.js";
 import { PARTS } from "../parts.js";
 
 PARTS.painters.push((svg, figures) => {

@@ -1,5 +1,5 @@
 /** Adds timers to the replayer. */
-import { timerBarsOf } from "../../player/draw/timer_bars.js";
+import { timerBarsOf } from "../../slide/draw/timer_bars.js";
 import { PARTS } from "../parts.js";
 
 PARTS.painters.push((_, figures) => {

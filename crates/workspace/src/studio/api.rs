@@ -1,6 +1,6 @@
 //! The messages between the studio's page and the program, which runs in a web worker.
 //!
-//! They are JSON, and `web/api.d.ts` is generated from them. Files travel beside the JSON, by their
+//! They are JSON, and `web/shared/api.d.ts` is generated from them. Files travel beside the JSON, by their
 //! paths in a project, so that images need no encoding.
 
 use crate::export::ExportFormat;

@@ -4,7 +4,7 @@
  *
  * @import { Cell, Entries } from "./rows.js"
  */
-import { shape } from "../../draw/shape.js";
+import { shape } from "../../../slide/draw/shape.js";
 import { isOverflowing, labelOf, readNumber, rectOf, selectAll, updateAttribute } from "./svg.js";
 
 /** Where each half of the line across a cell begins and ends, from its centre, in cell sizes. */

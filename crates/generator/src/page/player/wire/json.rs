@@ -21,7 +21,7 @@ pub fn to_non_empty_fields(object: &impl Serialize) -> Fields {
     fields
 }
 
-/// Defines a struct that is an array in JSON, and a tuple with labels in `web/api.d.ts`. The
+/// Defines a struct that is an array in JSON, and a tuple with labels in `web/shared/api.d.ts`. The
 /// derives of serde and ts-rs do that only for fields without names.
 ///
 /// The fields under `optional` become `Option`s, and the array ends before the first `None`. A type

@@ -1,6 +1,6 @@
 //! Turns a scene into the data from which `web/player/` plays it: a [`scene::WireScene`].
 //!
-//! `web/api.d.ts` is generated from the types in this folder. Decks may have copies of earlier
+//! `web/shared/api.d.ts` is generated from the types in this folder. Decks may have copies of earlier
 //! players, so the names of fields and the order within arrays must stay as they are.
 //!
 //! Expressions and statements reach the page as data, which the player evaluates, and not as

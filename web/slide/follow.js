@@ -1,0 +1,62 @@
+/**
+ * Scrolls to what has just changed. In a small window, the picture is higher than the space that
+ * the text below it leaves.
+ */
+import { boxOf, find } from "../shared/make.js";
+import { still } from "./draw/motion.js";
+
+/** The distance that actors keep from the edges of the space, in pixels. */
+const AIR = 12;
+
+/**
+ * Returns a function that scrolls to the picture if all of it has room. Otherwise, it scrolls to
+ * the actors that stand out and those of some events, or to fewer of them until they have room.
+ * An event is the id of its actor, and then that of the sender of its message, if it has one.
+ * @param {(id: number) => Element} figureOf
+ */
+export function followerOf(figureOf) {
+  const [under, bar] = [".under", ".controls"].map((name) => find(name));
+
+
+  /** @type {(step: { events: number[][], look: number[], isRuleOpen: boolean }) => void} */
+  return ({ events, look, isRuleOpen }) => {
+    const page = /** @type {Element} */ (document.scrollingElement);
+    const latest = events.at(-1);
+    if (!latest || page.scrollHeight <= innerHeight) return;
+
+    // Below the picture, the rule is what the reader has asked for.
+    const rule = isRuleOpen && find("main > #rule")?.getBoundingClientRect();
+    if (rule) return scrollBy(0, rule.bottom + AIR - boxOf(under).top);
+
+    const svg = find("svg.stage");
+    const [text, picture] = [under, svg].map(boxOf);
+
+    const isBeside = text.left >= picture.right || text.right <= picture.left;
+    const end = (isBeside ? boxOf(bar) : text).top;
+
+    const parts = [
+      [...look, ...events.flat()],
+      [...look, latest[0]],
+      latest,
+      ...events.toReversed().map(([me]) => [me]),
+    ];
+
+    const places = parts.filter((actors) => actors.length).map((actors) => {
+      const boxes = actors.map((id) => boxOf(figureOf(id)));
+      const top = Math.min(...boxes.map((box) => box.top)) - AIR;
+      return { top, bottom: Math.max(...boxes.map((box) => box.bottom)) + AIR };
+    });
+
+    const findFitting = (/** @type {number} */ room) =>
+      [picture, ...places].find((place) => place.bottom - place.top <= room);
+    // The air around an actor is the first thing to go.
+    const tight = findFitting(end + 2 * AIR);
+    const hasRoom = findFitting(end) ||
+      (tight && { top: tight.top + AIR, bottom: tight.bottom - AIR });
+    const { top, bottom } = hasRoom || places[places.length - 1];
+
+    // The page only scrolls as far as it must.
+    const by = bottom > end ? Math.min(bottom - end, top) : Math.min(0, top);
+    if (by) scrollTo({ top: scrollY + by, behavior: still.matches ? "instant" : "smooth" });
+  };
+}
