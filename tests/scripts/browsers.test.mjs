@@ -46,7 +46,7 @@ const HARMLESS_IN_STYLES = {
     math-style:normal, oklch()`,
   "they are only a finish": `(forced-colors), (scripting), :selection, @view-transition, accent-color,
     align-content:end, align-content:start, align-items:safe, align-self:end,
-    align-self:start, contain, contain:layout, contain:none, contain:size, contain:strict,
+    align-self:start, animation-timeline, contain, contain:layout, contain:none, contain:size, contain:strict,
     contain:style, cursor:default, cursor:none, cursor:pointer, forced-color-adjust,
     forced-color-adjust:none, justify-content:end, justify-content:start, overflow-wrap:anywhere,
     overflow-x:clip, overscroll-behavior-x, overscroll-behavior-x:none, place-content:end, resize,

@@ -594,12 +594,18 @@ pub async fn keys_move_both_windows_by_one_beat(browser: &mut Browser) {
             .await;
         talk.wait_for_beat(slide, beat).await;
     }
-    // After a black screen, the next key shows the slide again and does nothing else.
-    for (key, curtain) in [("b", "black"), ("PageDown", "")] {
+    // After a blank screen, the next key shows the slide again and does nothing else.
+    for (key, colour) in [
+        ("b", "rgb(0, 0, 0)"),
+        ("PageDown", ""),
+        ("w", "rgb(255, 255, 255)"),
+        ("PageDown", ""),
+    ] {
         talk.press_key(presenter, key).await;
         talk.switch_to(audience).await;
-        let is = format!("(document.documentElement.dataset.curtain || '') === '{curtain}'");
-        browser.wait_for(&is).await;
+        let style = "getComputedStyle(document.querySelector('.curtain'))";
+        let shown = format!("{style}.display === 'none' ? '' : {style}.backgroundColor");
+        browser.wait_for(&format!("({shown}) === '{colour}'")).await;
     }
     talk.wait_for_beat(3, 2).await;
     talk.close_presenter().await;
