@@ -21,6 +21,9 @@ const TOKEN_STEP_PERCENT: i32 = 5;
 const TOKEN_GAP: i32 = 1;
 /// A line under a token is as bad as being this far from the preferred place, in percent of a wire.
 const TOKEN_ON_LINE_COST: i32 = 15;
+/// How much of its arrow is solid at most while a message is on its way. Wherever its label has
+/// found room, some dashes must show that it has not arrived.
+const SOLID_PERCENT_MAX: i32 = 60;
 
 /// The label or the token of a message.
 struct WireMark {
@@ -291,6 +294,9 @@ impl Placer<'_> {
             if !flight.status.is_at_receiver() {
                 mark = mark.or_else(|| self.place_token(index, wires));
                 percent = mark.as_ref().map_or(MIDDLE_PERCENT, |mark| mark.percent);
+            }
+            if flight.status.is_on_its_way() {
+                percent = percent.min(SOLID_PERCENT_MAX);
             }
 
             let is_outshone =
