@@ -8,6 +8,7 @@ use crate::geometry::polyline::{self, Polyline};
 use crate::geometry::{ORIGIN, Point, Rect, RelativeSize, Side};
 use crate::layout::Layout;
 use crate::number::{Percent, count_to_i32};
+use crate::parts::messages::ARROWHEAD_LENGTH_PERCENT;
 use scene::appearance::flight::{Flight, Weight};
 use scene::cast::Actor;
 use std::cmp::max_by_key;
@@ -22,6 +23,8 @@ const LONE_REPLY_OFFSET_PERCENT: Percent = Percent(90);
 const CORNER_PERCENT: Percent = Percent(20);
 /// How far beyond its end it has to get there, in multiples of the font size.
 const AIM_LENGTH_EM: i32 = 3;
+/// How much of a wire must be left, in percent, for it to still lead to its receiver.
+const SHORTENED_PERCENT_MIN: i32 = 50;
 /// The gap between an actor and the end of an arrow.
 const ACTOR_GAP: i32 = 3;
 /// How far the loop of a message to its own sender reaches out, in multiples of the font size.
@@ -43,10 +46,11 @@ enum Lane {
 impl Placer<'_> {
     /// Reserves and returns the wire of each message.
     pub(super) fn place_wires(&mut self) -> Vec<Polyline> {
-        let indices = 0..self.moment.flights.len();
-        let wires: Vec<Polyline> = indices.map(|index| self.wire(index)).collect();
-
         let texts = self.occupied.list_bare_texts();
+        let wires: Vec<Polyline> = (0..self.moment.flights.len())
+            .map(|index| end_before_texts(self.wire(index), &texts, self.font_size))
+            .collect();
+
         for (index, wire) in wires.iter().enumerate() {
             // Messages that share a wire are no reason for a label to keep off it.
             if wires[..index].contains(wire) {
@@ -121,6 +125,24 @@ impl Placer<'_> {
             (0..flights.len()).filter(|&other| flights[other].has_same_way(&flights[index]));
         let lanes: BTreeSet<Lane> = on_route.map(rank).collect();
         count_to_i32(lanes.range(..rank(index)).count())
+    }
+}
+
+/// Shortens a wire whose arrowhead would be hidden by a text. On a phone, the name of a role stands
+/// right above its first actor.
+fn end_before_texts(wire: Polyline, texts: &[Rect], font_size: i32) -> Polyline {
+    let head_percent =
+        100 * ARROWHEAD_LENGTH_PERCENT.of(font_size) / polyline::length(&wire).max(1);
+    let is_free = |percent: i32| {
+        let point = Rect::from_point(polyline::point_at(&wire, percent.max(0)));
+        texts.iter().all(|text| !text.overlaps(point, 0))
+    };
+    let end = (SHORTENED_PERCENT_MIN..=100)
+        .rev()
+        .find(|end| is_free(end - head_percent / 3) && is_free(end - head_percent));
+    match end {
+        Some(end) if end < 100 => polyline::truncate(&wire, end - head_percent / 3),
+        _ => wire,
     }
 }
 
@@ -202,4 +224,21 @@ fn loop_corners(shape: Rect, side: Side, font_size: i32) -> Polyline {
     let tip = base.moved(side, length);
     let across = ORIGIN.moved(side, half_width).turned_left();
     vec![base - across, tip - across, tip + across, base + across]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::end_before_texts;
+    use crate::geometry::{Rect, Size, point};
+
+    #[test]
+    fn an_arrow_ends_before_a_text_that_would_hide_its_head() {
+        let end_with_text_at = |y| {
+            let text = Rect::from_centre(point(0, y), Size::new(80, 20));
+            let wire = end_before_texts(vec![point(0, 0), point(0, 200)], &[text], 20);
+            wire[wire.len() - 1].y
+        };
+        assert!((170..180).contains(&end_with_text_at(190)));
+        assert_eq!(end_with_text_at(100), 200);
+    }
 }

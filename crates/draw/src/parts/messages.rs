@@ -14,7 +14,7 @@ use scene::appearance::flight::{Flight, FlightStatus, Weight};
 use svg::node::element::{Group, Path, Text, Title};
 
 /// The length of an arrowhead and half its width, in percent of the font size of messages.
-const ARROWHEAD_LENGTH_PERCENT: Percent = Percent(70);
+pub(crate) const ARROWHEAD_LENGTH_PERCENT: Percent = Percent(70);
 const ARROWHEAD_HALF_WIDTH_PERCENT: Percent = Percent(36);
 /// How far before the tip the shaft of an arrow ends, so that its end is inside the arrowhead.
 const SHAFT_INSET: i32 = 8;

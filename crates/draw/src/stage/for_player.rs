@@ -1,5 +1,6 @@
 //! What the player needs to paint a picture without searching for any place: the frames of its
-//! story, and the slots that all other runs fill. `web/shared/api.d.ts` is generated from these types.
+//! story, and the slots that all other runs fill. `web/shared/api.d.ts` is generated from these
+//! types.
 
 use crate::frame::Frame;
 use crate::frame::placer::Layer;
