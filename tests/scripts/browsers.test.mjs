@@ -50,7 +50,7 @@ const HARMLESS_IN_STYLES = {
     contain:style, cursor:default, cursor:none, cursor:pointer, forced-color-adjust,
     forced-color-adjust:none, justify-content:end, justify-content:start, overflow-wrap:anywhere,
     overflow-x:clip, overscroll-behavior-x, overscroll-behavior-x:none, place-content:end, resize,
-    resize:none, rotate, scrollbar-width, scrollbar-width:thin, text-wrap, text-wrap-style, text-wrap-style:auto,
+    resize:none, rotate, scroll(), scrollbar-width, scrollbar-width:thin, text-wrap, text-wrap-style, text-wrap-style:auto,
     text-wrap:balance, text-wrap:pretty, text-wrap:wrap, word-break:auto-phrase`,
   "they only matter on paper, as the manual says": `@page, break-after:avoid, break-before:avoid,
     box-decoration-break, orphans, page, size,

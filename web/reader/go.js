@@ -44,7 +44,7 @@ function refuse(rel) {
 /** Follows a link, like a click on it. @type {(rel: "next" | "prev") => void | undefined} */
 export const follow = (rel) => way(rel)?.click();
 
-/** What to do before the reader goes to another page. @type {(() => unknown)[]} */
+/** What to do before the reader goes to another page. @type {((page: string) => unknown)[]} */
 export const LEAVING = [];
 
 /**
@@ -103,7 +103,7 @@ export function drawForward() {
  * @param {string} page
  */
 export function visit(page) {
-  for (const does of LEAVING) does();
+  for (const does of LEAVING) does(page);
   if (tellTalk({ go: page })) return;
   if (shouldStay(page)) return stay(page);
   leave();
@@ -143,7 +143,7 @@ export function watchLinks() {
     const href = `${link?.getAttribute("href")}`;
     if (!link || event.defaultPrevented || isInNewTab || href.startsWith("#")) return;
 
-    for (const does of LEAVING) does();
+    for (const does of LEAVING) does(pageOfLink(link));
     // The same slide in another language shows the same moment.
     if (link.hreflang) link.hash = location.hash;
 

@@ -33,9 +33,11 @@ function keepAcrossSlides(run, links) {
   const forget = () => isStaying() || stored(key, "");
   for (const type of ["pageshow", "popstate"]) addEventListener(type, forget);
 
-  LEAVING.push(() => {
+  LEAVING.push((page) => {
     const own = run.isOwn() ? links.current() : "";
-    stored(key, [own, links.earlier(), own && run.isStorySeen ? "seen" : ""].join(" "));
+    // A look at the overview does not start the story again.
+    const place = own || (page.startsWith("overview.html") ? links.address() : "");
+    stored(key, [place, links.earlier(), own && run.isStorySeen ? "seen" : ""].join(" "));
   });
 
   const [kept, earlier, seen] = (stored(key) ?? "").split(" ");

@@ -1,8 +1,8 @@
 //! The requests of the editor and their responses.
 //!
-//! Both are JSON. `web/shared/api.d.ts` is generated from these types. A request that only reads gets the
-//! response of the same name, as do undo and redo; an edit gets [`Response::Saved`]. Any request
-//! can get [`Response::Error`] instead.
+//! Both are JSON. `web/shared/api.d.ts` is generated from these types. A request that only reads
+//! gets the response of the same name, as do undo and redo; an edit gets [`Response::Saved`]. Any
+//! request can get [`Response::Error`] instead.
 
 use crate::edit::accept::AcceptStoryRequest;
 use crate::edit::animation::Animation;

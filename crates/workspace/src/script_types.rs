@@ -1,5 +1,6 @@
-//! Generates `web/shared/api.d.ts`, the scripts' view of our requests, responses and scenes, from the
-//! Rust types. The scripts also get the table of diagrams and the narrator's constants this way.
+//! Generates `web/shared/api.d.ts`, the scripts' view of our requests, responses and scenes, from
+//! the Rust types. The scripts also get the table of diagrams and the narrator's constants this
+//! way.
 
 #![expect(
     clippy::disallowed_methods,

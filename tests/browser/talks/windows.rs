@@ -818,12 +818,14 @@ pub async fn full_screen_holds_a_wake_lock(browser: &mut Browser) {
     browser.press_keys("f").await;
 }
 
-/// The key that opens the overview also leads back to the slide, in both windows. So does Escape.
+/// The key that opens the overview also leads back to the sentence, in both windows. So does Escape.
 pub async fn overview_key_leads_back_to_the_slide(browser: &mut Browser) {
     let talk = start_talk_with_stories(browser, "overview-key").await;
     talk.wait_for_beat(0, 0).await;
     browser.press_keys(">").await;
     talk.wait_for_beat(1, 0).await;
+    browser.press_keys("n").await;
+    talk.wait_for_beat(1, 1).await;
 
     for back in ["o", &Key::Escape] {
         browser.press_keys("o").await;
@@ -832,7 +834,7 @@ pub async fn overview_key_leads_back_to_the_slide(browser: &mut Browser) {
             talk.wait_in_frame(window, marked, |id| id == "s1").await;
         }
         browser.press_keys(back).await;
-        talk.wait_for_beat(1, 0).await;
+        talk.wait_for_beat(1, 1).await;
     }
     talk.close_presenter().await;
 }

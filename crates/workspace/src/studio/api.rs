@@ -1,7 +1,7 @@
 //! The messages between the studio's page and the program, which runs in a web worker.
 //!
-//! They are JSON, and `web/shared/api.d.ts` is generated from them. Files travel beside the JSON, by their
-//! paths in a project, so that images need no encoding.
+//! They are JSON, and `web/shared/api.d.ts` is generated from them. Files travel beside the JSON,
+//! by their paths in a project, so that images need no encoding.
 
 use crate::export::ExportFormat;
 use crate::import::pdf::PdfDocument;
