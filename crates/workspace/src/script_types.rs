@@ -23,7 +23,7 @@ const HEADER: &str = "\
 
 /// A compiled protocol is a stored format, and is declared by hand as far as the player uses it.
 const PROGRAM_TYPES: &str =
-    "import type { Constant, Expr, Never, Part, Program } from \"./player/types.js\";\n";
+    "import type { Constant, Expr, Never, Part, Program } from \"../player/types.js\";\n";
 
 /// The part of the editor in which a column, a scene key or another text appears.
 #[derive(TS)]

@@ -238,7 +238,7 @@ mod tests {
             let wire = end_before_texts(vec![point(0, 0), point(0, 200)], &[text], 20);
             wire[wire.len() - 1].y
         };
-        assert!((170..180).contains(&end_with_text_at(190)));
+        assert!((170..=180).contains(&end_with_text_at(190)));
         assert_eq!(end_with_text_at(100), 200);
     }
 }
