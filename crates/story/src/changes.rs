@@ -9,7 +9,7 @@
 //! `replica 1, replica 2: version = 1, log = [1:x]`. A role stands for all its actors.
 
 use crate::RawBeat;
-use crate::parse::resolve_actor_or_role;
+use crate::clicks::resolve_actor_or_role;
 use diagnostic::help::Help;
 use diagnostic::reader::Reader;
 use diagnostic::{Diagnostic, suggest, truncate_for_message};

@@ -19,14 +19,13 @@
 //! parse has reported why. Resolving never reports anything: `playback.rs` and `solve.rs` play the
 //! actions, and tell the author if they have no effect.
 
-use crate::MessageFilter;
-use crate::parse::{parse_message, resolve_actor_or_role};
+use crate::{MessageFilter, MessagePattern};
 use diagnostic::help::Help;
 use diagnostic::reader::{ReadResult, Reader};
 use diagnostic::{Diagnostic, Span, suggest, with_article};
 use protocol::evaluate::ActionChoice;
 use protocol::format;
-use protocol::program::{Program, Rule};
+use protocol::program::{MessageId, Program, Rule};
 use protocol::value::{ActorId, Value};
 use simulation::fault::{FAULTS, Fault, FaultTarget};
 use simulation::timeline::{ClickAction, RUN_MS_MAX, Timeline};
@@ -358,6 +357,64 @@ pub fn resolve_actor(
     reader: &Reader,
 ) -> Option<ActorId> {
     ClickParser::new(context, rules, reader).actor(name).ok()
+}
+
+/// Resolves the name of an actor to that actor, and the name of a role to all its actors.
+pub(crate) fn resolve_actor_or_role(
+    actor_or_role: &str,
+    context: &Spanned<String>,
+    rules: Rules<'_>,
+    reader: &Reader,
+) -> ReadResult<Vec<ActorId>> {
+    if let Some(role) = rules.program.find_role(actor_or_role) {
+        return Ok(rules.cluster.actors_of_role(role).collect());
+    }
+
+    let known = rules.actor_names().find(|(_, name)| name == actor_or_role);
+    if let Some((actor, _)) = known {
+        return Ok(vec![actor]);
+    }
+
+    let mut error = unknown_actor_error(actor_or_role, context, rules);
+    // Roles are valid here too, so the quick fix offers them.
+    if let Some(suggestion) = error.help.as_mut().and_then(|help| help.instead.as_mut()) {
+        let roles = rules.program.roles.iter().map(|role| role.name.clone());
+        suggestion.known.extend(roles);
+    }
+    Err(reader.report(error))
+}
+
+/// Parses the name of a message, and perhaps its leading arguments: `vote`, or `vote 3`.
+pub(crate) fn parse_message(
+    message: &str,
+    context: &Spanned<String>,
+    rules: Rules<'_>,
+    reader: &Reader,
+) -> ReadResult<MessagePattern> {
+    // In `vote and answer`, the rest is not an argument: the author means two messages.
+    let value = message
+        .split_once(' ')
+        .filter(|(_, values)| !values.starts_with("and "));
+    let (name, values) = value.unwrap_or((message, ""));
+
+    let message_names = &rules.program.messages;
+    let mut ids = (0..=u8::MAX).zip(message_names);
+    let Some((id, _)) = ids.find(|(_, known)| *known == name) else {
+        let message = format!("unknown message `{name}`");
+
+        let help = if context.value.contains(" and ") {
+            let list = context.value.replace(" and ", "\", \"");
+            format!("if you mean several things, write a list: `[\"{list}\"]`").into()
+        } else {
+            suggest::unknown_name_help(name, message_names.iter().map(String::as_str))
+        };
+        return Err(reader.error(&context.span, message, help));
+    };
+
+    Ok(MessagePattern {
+        name: MessageId(id),
+        arguments: format::with_minus_sign(values.trim()),
+    })
 }
 
 /// Looks up an actor by its name, or by that of its role if that has no other.

@@ -1,9 +1,9 @@
 //! Parses the `do`, `until` and `look` of each beat, and resolves their names against the protocol.
 
-use crate::clicks::{self, ClickParser, RawClickAction};
+use crate::clicks::{self, ClickParser, RawClickAction, parse_message, resolve_actor_or_role};
 use crate::{Intervention, MessagePattern, RawBeat, Until};
-use diagnostic::reader::{ReadResult, Reader};
-use diagnostic::{Span, suggest};
+use diagnostic::Span;
+use diagnostic::reader::Reader;
 use protocol::claim::ClaimKind;
 use protocol::format;
 use protocol::program::{Claim, Expr, MessageId};
@@ -214,39 +214,6 @@ fn parse_message_and_sender(
     Some((parse_message(message, context, rules, reader).ok()?, from))
 }
 
-/// Parses the name of a message, and perhaps its leading arguments: `vote`, or `vote 3`.
-pub(crate) fn parse_message(
-    message: &str,
-    context: &Spanned<String>,
-    rules: Rules<'_>,
-    reader: &Reader,
-) -> ReadResult<MessagePattern> {
-    // In `vote and answer`, the rest is not an argument: the author means two messages.
-    let value = message
-        .split_once(' ')
-        .filter(|(_, values)| !values.starts_with("and "));
-    let (name, values) = value.unwrap_or((message, ""));
-
-    let message_names = &rules.program.messages;
-    let mut ids = (0..=u8::MAX).zip(message_names);
-    let Some((id, _)) = ids.find(|(_, known)| *known == name) else {
-        let message = format!("unknown message `{name}`");
-
-        let help = if context.value.contains(" and ") {
-            let list = context.value.replace(" and ", "\", \"");
-            format!("if you mean several things, write a list: `[\"{list}\"]`").into()
-        } else {
-            suggest::unknown_name_help(name, message_names.iter().map(String::as_str))
-        };
-        return Err(reader.error(&context.span, message, help));
-    };
-
-    Ok(MessagePattern {
-        name: MessageId(id),
-        arguments: format::with_minus_sign(values.trim()),
-    })
-}
-
 /// Parses the `until` lists of all beats. Expressions are compiled in one batch, because each
 /// compilation needs the whole protocol.
 fn parse_until_conditions_per_beat(
@@ -392,31 +359,6 @@ fn wrong_receiver_error(
 fn starts_with_role_name(text: &str, rules: Rules<'_>) -> bool {
     let role = text.trim().split(' ').next().unwrap_or_default();
     rules.program.find_role(role).is_some()
-}
-
-/// Resolves the name of an actor to that actor, and the name of a role to all its actors.
-pub(crate) fn resolve_actor_or_role(
-    actor_or_role: &str,
-    context: &Spanned<String>,
-    rules: Rules<'_>,
-    reader: &Reader,
-) -> ReadResult<Vec<ActorId>> {
-    if let Some(role) = rules.program.find_role(actor_or_role) {
-        return Ok(rules.cluster.actors_of_role(role).collect());
-    }
-
-    let known = rules.actor_names().find(|(_, name)| name == actor_or_role);
-    if let Some((actor, _)) = known {
-        return Ok(vec![actor]);
-    }
-
-    let mut error = clicks::unknown_actor_error(actor_or_role, context, rules);
-    // Roles are valid here too, so the quick fix offers them.
-    if let Some(suggestion) = error.help.as_mut().and_then(|help| help.instead.as_mut()) {
-        let roles = rules.program.roles.iter().map(|role| role.name.clone());
-        suggestion.known.extend(roles);
-    }
-    Err(reader.report(error))
 }
 
 /// Returns the actors to highlight in a beat without `look`: those that its conditions single out,

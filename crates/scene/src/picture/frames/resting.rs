@@ -333,7 +333,7 @@ impl<'e> BeatEnd<'e> {
                 arrivals.contains(&envelope)
             };
 
-            // Of the messages that have ended on one route, `same_wire.rs` may add the earlier ones.
+            // One message that has ended on a route is enough. `same_wire.rs` may add others.
             let is_new = messages
                 .iter()
                 .all(|known| known.envelope.id != envelope.id);
