@@ -13,6 +13,7 @@
  * @property {number} askedAt the beat at whose end it is asked, or 0
  * @property {() => number} countBeats
  * @property {() => boolean} endsLikeStory whether the reader's run has the same result
+ * @property {() => boolean} [hasOwnFaults] whether the reader has caused a fault in their run
  */
 import { find, findAll, make } from "../shared/make.js";
 import { word } from "../shared/words.js";
@@ -93,7 +94,9 @@ export class Guess {
     const beat = run.beat() - Number(run.isMoving && run.beat() === askedAt);
     // A run that branches off before the question may never get to the situation that it describes.
     const isEarly = (run.isOwn() ? run.navigation.beatsBeforeBranch() : beat) < askedAt;
-    const isRunning = run.isOwn() ? isEarly || !run.hasEnded() : beat !== askedAt;
+    // After the reader's own crash, an answer such as "S4, the highest left" may be false.
+    const isElsewhere = isEarly || (!this.#isDare && !!this.#story.hasOwnFaults?.());
+    const isRunning = run.isOwn() ? isElsewhere || !run.hasEnded() : beat !== askedAt;
     // The headline answers a reader who has not guessed. A class has voted by hand.
     const isSkipped = !this.#chosen && !!this.#heading && !isForClass();
     if (hasEnded || run.beat()) this.#isSettled = hasEnded && run.isOwn();

@@ -432,3 +432,20 @@ pub async fn run_pauses_at_a_violated_claim(browser: &mut Browser) {
         }
     }
 }
+
+/// The answers are about the story, and may be false once the reader has crashed somebody.
+pub async fn answers_do_not_return_after_the_readers_fault(browser: &mut Browser) {
+    let slides = format!("{HEADER}0\tA\t\t1\t1\t1\t0\n1\tB\tWho gets it?\t1\t1\t1\t1\n");
+    let scenes = "[scene.play]\nslides = [1]\nprotocol = \"lock\"\ndrive = \"auto\"\n\
+        cast = { client = 1, server = 1 }\nfaults = [\"kill\"]\n\
+        buttons = [{ say = \"Crash\", do = [\"kill server\", \"client\"] }]\n\
+        guess = [{ say = \"The client\", right = true }, { say = \"Nobody\" }]\n\
+        story = [{ say = \"It asks.\", do = \"client\", until = \"rest\" }]\n";
+    let folder = decks::build_with_protocols("own-fault", &slides, scenes, &[("lock", LOCK)], &[]);
+    browser.open(&file_url(&folder, "1.html")).await;
+    browser.find_element(".guess:not(.waiting)").await;
+
+    browser.click(".buttons button").await;
+    browser.find_element("[data-offer=retry]").await;
+    browser.find_element(".guess.waiting").await;
+}
