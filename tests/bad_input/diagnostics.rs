@@ -609,6 +609,14 @@ fn hints_are_specific_to_the_deck() {
             ),
         ),
         (
+            "remedy-restart",
+            format!(
+                "story = [{first}, {{ say = \"One is told.\", until = \"node 2 gets tell\" }},\n\
+                 {{ say = \"One crashes.\", do = [\"kill node 1\", \"kill node 2\"], \
+                 until = \"node 2 gets tell\" }}]"
+            ),
+        ),
+        (
             "remedy-many-actions",
             format!("story = [{first}, {{ say = \"Again.\", do = \"node 1: hear\" }}]"),
         ),

@@ -140,6 +140,7 @@ impl SearchFailure {
             SearchFailure::Exhausted(states) => {
                 let states = format_count_with_noun(states, "state");
                 let available = describe_available_actions(rules, world);
+                let available = available + &suggest_restarts(rules, world);
                 (
                     format!("sentence {beat_number} cannot happen: `{text}` is never reached"),
                     format!("the search covered everything reachable from here ({states}); \
@@ -263,6 +264,21 @@ fn describe_available_actions(rules: Rules<'_>, world: &World) -> String {
             format_click_list(&clicks_by_actor)
         )
     }
+}
+
+/// Returns one more line of help if actors are down, because authors forget to restart them.
+fn suggest_restarts(rules: Rules<'_>, world: &World) -> String {
+    let down = rules
+        .actor_names()
+        .filter(|(actor, _)| !world.actors[*actor].alive);
+    let restarts: Vec<String> = down.map(|(_, name)| format!("`restart {name}`")).collect();
+    if restarts.is_empty() {
+        return String::new();
+    }
+    format!(
+        "\na crashed actor stays down until a `do` restarts it: {}",
+        restarts.join(", ")
+    )
 }
 
 /// Formats the available clicks: on one line if they fit, or else with a line per actor.

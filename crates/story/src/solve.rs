@@ -462,11 +462,18 @@ impl<'a> Solver<'a> {
         }
 
         let latest_first = self.awaited_conditions.iter().rev();
-        latest_first.take(AWAITED_CONDITIONS_MAX).find(|wait| {
-            let mut solver = Solver::new(self.config);
-            solver.world = wait.before.clone();
-            solver.play_until(until).is_ok()
-        })
+        // If an actor has crashed since a wait, that is more likely the cause.
+        let list_alive = |world: &World| world.actors.iter().map(|it| it.alive).collect::<Vec<_>>();
+        let has_same_actors =
+            |wait: &&AwaitedCondition| list_alive(&wait.before) == list_alive(&self.world);
+        latest_first
+            .take(AWAITED_CONDITIONS_MAX)
+            .filter(has_same_actors)
+            .find(|wait| {
+                let mut solver = Solver::new(self.config);
+                solver.world = wait.before.clone();
+                solver.play_until(until).is_ok()
+            })
     }
 
     /// Finds the calmest run to a condition, and plays it.
