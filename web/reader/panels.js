@@ -2,7 +2,9 @@
 import { make } from "../shared/make.js";
 import { word } from "../shared/words.js";
 import { KEYS } from "./actions.js";
+import { numberOf, states } from "./deck.js";
 import { jump } from "./go.js";
+import { hereNumber } from "./talk.js";
 
 /**
  * Opens a dialog with this title and body. It is removed when it closes.
@@ -45,12 +47,20 @@ export function help() {
 export function askWhere() {
   const input = make("input", { inputmode: "numeric" });
   const alert = make("p", { role: "alert" });
-  panel(word("go_to_slide"), make("p", {}, make("label", {}, word("number"), " ", input)), alert);
+  const field = make("p", {}, make("label", {}, word("number"), " ", input));
+  const dialog = panel(word("go_to_slide"), field, alert);
 
   input.focus();
   input.addEventListener("keydown", (event) => {
     if (event.key !== "Enter") return;
     const digits = input.value.trim();
-    alert.textContent = /^\d{1,7}$/.test(digits) ? jump(Number(digits)) : word("type_a_number");
+    if (!/^\d{1,7}$/.test(digits)) alert.textContent = word("type_a_number");
+    else if (numberOf(states(), Number(digits)) !== hereNumber()) {
+      alert.textContent = jump(Number(digits));
+    } else {
+      // The reader is where they want to be. The key must not press what gets the focus now.
+      event.preventDefault();
+      dialog.close();
+    }
   });
 }

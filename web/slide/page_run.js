@@ -26,6 +26,7 @@
  * @property {() => boolean} isBusy
  * @property {() => boolean} isFinished
  * @property {() => boolean} hasEnded
+ * @property {() => unknown} [verdict] the claim that has stopped it. No baked run has one.
  * @property {() => boolean} hasClicked
  * @property {() => boolean} canPlay
  * @property {() => boolean} hasUnseenStory

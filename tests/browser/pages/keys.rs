@@ -34,6 +34,11 @@ pub async fn every_key_in_the_help_works(browser: &mut Browser) {
     let back = char::from(Key::Backspace);
     browser.press_keys(&format!("{back}{back}7{enter}")).await;
     browser.wait_for_slide(7).await;
+    // The number of this very slide only closes the dialog.
+    browser.press_keys("g").await;
+    browser.find_element("dialog input:focus").await;
+    browser.press_keys(&format!("7{enter}")).await;
+    browser.wait_for("!document.querySelector('dialog')").await;
 
     browser.press_keys("?").await;
     browser

@@ -449,3 +449,16 @@ pub async fn answers_do_not_return_after_the_readers_fault(browser: &mut Browser
     browser.find_element("[data-offer=retry]").await;
     browser.find_element(".guess.waiting").await;
 }
+
+/// The forward button leads to the run that `find` has found, unless the reader has found it, too.
+pub async fn found_run_does_not_follow_the_readers_own_violation(browser: &mut Browser) {
+    let scene = "cast = { client = 2, server = 1 }\ndrive = \"auto\"\nwithout = [\"free\"]\n\
+        find = \"alone\"\nbuttons = [{ say = \"Both\", do = [\"client 2\", \"client 1\"] }]\n";
+    let folder = build_lock_deck(browser, "own-violation", scene);
+    browser.open(&file_url(&folder, "1.html")).await;
+    browser.click(".buttons button").await;
+    browser.find_element("[data-offer=retry]").await;
+
+    let forward = browser.text_content("[rel=next]").await;
+    assert!(!forward.contains("story"), "{forward}");
+}

@@ -60,6 +60,7 @@ in_engine! { chromium, CHROMIUM:
     free_play::answered_question_does_not_return,
     free_play::caption_of_a_story_goes_in_the_readers_run,
     faults::answers_do_not_return_after_the_readers_fault,
+    faults::found_run_does_not_follow_the_readers_own_violation,
     free_play::empty_registers_show_null_and_minus_one,
     free_play::reason_for_a_refusal_stays_at_its_acceptor,
     free_play::long_caption_neither_covers_nor_moves_the_picture,

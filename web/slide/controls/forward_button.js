@@ -69,7 +69,9 @@ export class ForwardButton {
     if (this.#run.isOwn() && this.#isCover) return undefined;
 
     const { isInHeadline, isAnswered } = this.#guide.question();
-    const hasMoreToSay = !!this.#teaser || this.#isFound || (isInHeadline && !isAnswered);
+    // A reader who has broken a claim has found the bug without help.
+    const hasMissedIt = this.#isFound && !this.#run.verdict?.();
+    const hasMoreToSay = !!this.#teaser || hasMissedIt || (isInHeadline && !isAnswered);
     return findForward(this.#run, hasMoreToSay);
   }
 
