@@ -2,7 +2,7 @@
  * The text below the picture: first the caption, and then the sentence of each step. A long caption
  * stays above the sentence, and of a short one the instruction stays below it.
  *
- * Nothing here sizes anything: `pictured.css` gives the text a box, which scrolls if it must.
+ * Nothing here sizes the text: `pictured.css` gives it a box, which scrolls if it must.
  */
 import { boxOf, find, findAll, make } from "../shared/make.js";
 import { watchTextBox } from "../reader/text_box.js";
@@ -37,7 +37,10 @@ export class Narration {
 
     // Buttons and verdicts must not scroll with the text.
     const controls = findAll(".said > :is(.guess, .buttons), .said ~ *");
-    this.#band.append(make("div", { class: "button-row" }, ...controls, offers));
+    const row = make("div", { class: "button-row" }, ...controls, offers);
+    this.#band.append(row);
+    // Browsers report an error if an observer resizes the picture, which is observed too.
+    new ResizeObserver(() => requestAnimationFrame(() => this.#makeRoomFor(row))).observe(row);
     this.#band.classList.add("narrates");
     this.#band.classList.toggle("long", this.#isKept);
 
@@ -101,6 +104,18 @@ export class Narration {
     if (!this.#isKept) return;
     this.#status.before(this.#instruction);
     this.#instruction.scrollTop = scrollTop;
+  }
+
+  /**
+   * Firefox and Safari ignore the band's `min-height: min-content`, so a second line of buttons
+   * would be behind the controls.
+   * @param {HTMLElement} row
+   */
+  #makeRoomFor(row) {
+    const { style } = this.#band;
+    style.minHeight = "";
+    const [buttons, band] = [row, this.#band].map(boxOf);
+    if (buttons.bottom > band.bottom + 1) style.minHeight = `${buttons.bottom - band.top}px`;
   }
 
   /** Scrolls the box as little as it takes to show the sentence, or else the beginning of that. */

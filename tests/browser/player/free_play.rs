@@ -64,6 +64,10 @@ pub async fn own_run_has_controls_and_outlasts_a_turn(browser: &mut Browser) {
         browser.click(way).await;
         browser.wait_for_slide(state).await;
     }
+    // Beside the open panel, this button needs a second line, and the band has to grow for it.
+    let is_in_band = "document.querySelector('[data-offer=resume]').getBoundingClientRect().bottom
+      <= document.querySelector('.under').getBoundingClientRect().bottom";
+    browser.wait_for(is_in_band).await;
     browser.click("[data-offer=resume]").await;
 
     browser.click("[rel=next]").await;
