@@ -45,6 +45,8 @@ const MAY_IMPORT = {
   studio: ["editor"],
 };
 
+const RELATIVE_IMPORT = /(?:from|import)[\s(]*["'`](\.\.?\/[^"'`]+)/g;
+
 /** Holds imports to `MAY_IMPORT`, also those of types in comments. @type {Rule.RuleModule} */
 const direction = {
   create: ({ filename, sourceCode, report }) => ({
@@ -52,10 +54,11 @@ const direction = {
       const file = filename.replaceAll("\\", "/").split("/web/").at(-1) ?? "";
       const [own] = file.split("/");
       const allowed = [own, "shared", "..", ...MAY_IMPORT[own] ?? []];
-      for (const match of sourceCode.text.matchAll(/(?:from|import)[ (]"(\.\.\/[^"]+)"/g)) {
+      for (const match of sourceCode.text.matchAll(RELATIVE_IMPORT)) {
         const [other] = posix.join(file, "..", match[1]).split("/");
         if (allowed.includes(other)) continue;
-        const message = `${own}/ must not import ${other}/. Move what they share further down.`;
+        const message = `${own}/ must not import ${other}/. ` +
+          "Move what they share to a folder that both may import; see docs/architecture.md.";
         report({ loc: sourceCode.getLocFromIndex(match.index), message });
       }
     },
