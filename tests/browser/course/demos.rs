@@ -30,8 +30,9 @@ const STEP_THROUGH_DEMO: &str = "(() => {
 
 /// Starts the demo and goes to its end. Returns whether the slide has one that *Play* starts.
 pub async fn play_to_end(browser: &Browser) -> bool {
+    // Games and covers hide that button.
     let plays = "!!document.querySelector('[data-do=play]') \
-                 && !document.querySelector('[data-network]')";
+                 && !document.querySelector('[data-network], body.cover')";
     if browser.eval(plays).await == false {
         return false;
     }
