@@ -10,8 +10,9 @@ use crate::{pictures, scenes, talks};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fs;
+use std::time::{Duration, Instant};
 use support::browser::decks::{file_url, slide_url};
-use support::browser::engine::Browser;
+use support::browser::engine::{Browser, TIMEOUT};
 use support::suite::quick_or_full;
 use synod::archive::Files;
 
@@ -42,26 +43,35 @@ async fn open_baked(browser: &Browser, state: u32, fragment: &str) {
     open_slide_in(browser, browser.shipped_deck_dir(), state, fragment).await;
 }
 
-/// Waits until the window shows this slide from `deck.html`, and enters its frame.
-async fn enter_simulator(browser: &Browser, state: u32) {
-    let selector = "[data-window] #slide, .above.ready[src^=deck]";
-    let is_there = format!("!!document.querySelector('{selector}')");
-    browser.wait_for(&is_there).await;
-    let frame = browser.find_element(selector).await;
-    frame
-        .enter_frame()
-        .await
-        .expect("the slide is in the frame");
-    browser.wait_for_slide(state).await;
-    assert_eq!(
-        browser.eval("!!document.querySelector('#scene')").await,
-        true
+/// Waits until the window shows this slide from `deck.html`, and `condition` is true in its frame.
+///
+/// Each poll enters the frame anew, because WebKit's driver loses it whenever the window writes the
+/// slide's run into its address.
+async fn wait_in_simulator(browser: &Browser, state: u32, condition: &str) {
+    let script = format!(
+        "return document.readyState === 'complete' && !!document.querySelector('#scene') && \
+        !!document.querySelector('main[data-slide=\"{state}\"]') && ({condition});"
     );
-}
+    let window = browser.client.window().await.expect("it is open");
+    let start = Instant::now();
+    loop {
+        let selector = "[data-window] #slide, .above.ready[src^=deck]";
+        let answer = match browser.find_element(selector).await.enter_frame().await {
+            Ok(()) => browser.client.execute(&script, Vec::new()).await,
+            Err(error) => Err(error),
+        };
+        let left = browser.client.switch_to_window(window.clone()).await;
+        left.expect("it is open");
 
-async fn leave_frame(browser: &Browser) {
-    let left = browser.client.clone().enter_parent_frame().await;
-    left.expect("the frame has a parent");
+        if matches!(answer, Ok(Value::Bool(true))) {
+            return;
+        }
+        assert!(
+            start.elapsed() < TIMEOUT,
+            "{state}, {condition}: {answer:?}"
+        );
+        tokio::time::sleep(Duration::from_millis(60)).await;
+    }
 }
 
 /// At the end of each step, both players have the same values, texts and rule.
@@ -188,14 +198,10 @@ pub async fn rest_is_one_click_away(browser: &mut Browser) {
             }
             key => browser.press_keys(key).await,
         }
-        enter_simulator(browser, state).await;
-        browser
-            .wait_for(&format!("{PICTURE_STATE} === {shown}"))
-            .await;
+        wait_in_simulator(browser, state, &format!("{PICTURE_STATE} === {shown}")).await;
         if way == "k" {
-            browser.wait_for(HIDES_OTHERS).await;
+            wait_in_simulator(browser, state, HIDES_OTHERS).await;
         }
-        leave_frame(browser).await;
         assert_eq!(browser.eval(IS_FULL_SCREEN).await, is_full, "{way}");
         if is_full {
             browser.eval("document.exitFullscreen()").await;
@@ -205,20 +211,16 @@ pub async fn rest_is_one_click_away(browser: &mut Browser) {
     // Where the slide cannot stay, the address says whose view was asked for.
     let url = file_url(browser.shipped_deck_dir(), "deck.html#5.html#view=1#beat=3");
     browser.open(&url).await;
-    enter_simulator(browser, 5).await;
-    browser.wait_for(HIDES_OTHERS).await;
-    leave_frame(browser).await;
+    wait_in_simulator(browser, 5, HIDES_OTHERS).await;
 
     // The reader finds the tab and the guess as they have left them.
     open_baked(browser, 5, "").await;
     browser.click(".guess button").await;
     click_actor(browser, "client 1").await;
     browser.press_keys("l").await;
-    enter_simulator(browser, 5).await;
     let is_kept = "!document.querySelector('#lanes').hidden && \
         document.querySelector('.guess button').ariaPressed === 'true'";
-    browser.wait_for(is_kept).await;
-    leave_frame(browser).await;
+    wait_in_simulator(browser, 5, is_kept).await;
 
     // The story has its diagram in the page.
     open_baked(browser, 6, "").await;
@@ -253,12 +255,10 @@ pub async fn other_runs_are_forwarded(browser: &mut Browser) {
         for url in [file_url(folder, link), host.url(&format!("/paxos/{link}"))] {
             browser.open("about:blank").await;
             browser.client.goto(&url).await.expect("it opens");
-            enter_simulator(browser, state).await;
-            select_tab(browser, "steps").await;
-            browser
-                .wait_for(&format!("{last_sentences} === {}", json!(expected)))
-                .await;
-            leave_frame(browser).await;
+            let open_steps = "(document.querySelector('[data-do=steps]')?.click(), true)";
+            wait_in_simulator(browser, state, open_steps).await;
+            let has_same_end = format!("{last_sentences} === {}", json!(expected));
+            wait_in_simulator(browser, state, &has_same_end).await;
         }
     }
 }
