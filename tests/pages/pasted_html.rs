@@ -1,4 +1,4 @@
-//! HTML and other pasted text say on a slide what they said before, or get a warning.
+//! HTML and other pasted text say on a slide what they said before, or get a message.
 
 use support::deck::{make_inputs, page_html, try_build};
 
@@ -50,10 +50,6 @@ fn html_keeps_its_meaning() {
             "<b><i>a</i></b>",
         ),
         ("5 <span style='font-family:Symbol'>m</span>s", "μs"),
-        (
-            "<div style='font-size:0'><p style='font-size:9px'>a</p></div>",
-            "<p>a</p>",
-        ),
         ("<pre>a<span class=linenos>1</span>curl</pre>", "acurl"),
         (
             "<p style='mso-list:l0 level1'><span style='mso-list:Ignore'>1.</span>a</p>\
@@ -98,10 +94,7 @@ fn hidden_elements_are_in_no_file() {
         "<i style='DISPLAY: /**/ none'>Classified</i>",
         "<span class=“hidden”>Classified",
         "<!-- Classified -->",
-        "<span style='opacity:0'>Classified</span>",
-        "<span style='font-size:0.0pt !important'>Classified</span>",
-        "<span style='color:transparent'>Classified</span>",
-        "<span style='mso-hide:all'>Classified</span>",
+        "<span style='display:none;mso-hide:all'>Classified</span>",
         "<div style='mso-element:comment'>Classified</div>",
         "<p class=MsoCommentText>Classified</p>",
         "<span class='d-none'>Classified</span>",
@@ -128,7 +121,7 @@ fn a_hidden_element_ends_where_a_browser_ends_it() {
         "<ul><li hidden>a<ul><li>Classified</ul>Classified<li>Kept</ul>",
         "<dl><dt>a<dd hidden>Classified<dt>Kept</dl>",
         "<p hidden>Classified<p>Kept",
-        "<p style='opacity:0'>Classified</p>Kept",
+        "<p style='display:none'>Classified</p>Kept",
     ] {
         let (page, messages) = build_slide("A", text);
         assert!(
@@ -195,40 +188,13 @@ fn what_is_not_shown_as_it_is_meant_gets_a_warning() {
 }
 
 #[test]
-fn whatever_a_browser_does_not_show_is_left_out() {
-    let in_page = |sheet: &str, body: &str| {
-        format!("<html><head><style>{sheet}</style></head><body><p>Kept</p>{body}</body></html>")
-    };
-    let mut texts = vec![
-        in_page(".a{display:none}", "<span class='b a'>Classified</span>"),
-        in_page(
-            "<!-- p#a, i {/* x */ opacity: 0} -->",
-            "<p id=a>Classified</p>",
-        ),
-        in_page(
-            "p.a{display:none} p{display:block}",
-            "<p class=a>Classified",
-        ),
-        in_page("b{color:#0000}", "<b>Classified</b>"),
-        "<div style='font-size:0'>Classified<p style='font-size:9px'>Kept</p></div>".into(),
-        "<p style='font-size:0'><b style='font-size:2em'>Classified</b></p>Kept".into(),
+fn what_is_plainly_hidden_is_left_out() {
+    let mut texts: Vec<String> = vec![
         "<p>Kept<span class='notes'><p>Classified</p></span></p>".into(),
         "<p>Kept<b hidden>a</p><p>Classified</p>".into(),
+        "<p>Kept</p><aside class='notes'>Classified</aside>".into(),
+        "<p>Kept</p><div hidden><p style='opacity:0'>Classified</p></div>".into(),
     ];
-    for style in [
-        "color: rgba(0, 0, 0, 0)",
-        "color: hsl(0 0% 0% / 0%)",
-        "color: #ffffff00",
-        "-webkit-text-fill-color: transparent",
-        "max-height: 0; overflow: hidden",
-        "width: 0px; overflow-x: clip",
-        "position: absolute; left: -9999px",
-        "clip: rect(0, 0, 0, 0)",
-        "clip-path: inset(50%)",
-        "transform: scale(0)",
-    ] {
-        texts.push(format!("<p>Kept</p><div style='{style}'>Classified</div>"));
-    }
     for name in [
         "dialog",
         "noscript",
@@ -250,16 +216,143 @@ fn whatever_a_browser_does_not_show_is_left_out() {
     }
 }
 
+fn write_quiz(sheet: &str, style: &str) -> String {
+    format!(
+        "<html><head><style>{sheet}</style></head><body><div class=quiz><p>Question</p>\
+         <p class='a b' style='{style}'>Answer</p></div></body></html>"
+    )
+}
+
+fn assert_is_refused(title: &str, text: &str) {
+    let table = format!("title\tsubtitle\n{title}\t\"{text}\"\n");
+    let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
+    assert!(site.is_none(), "{title} {text}");
+    assert!(messages.contains("as plain text"), "{text}: {messages}");
+}
+
 #[test]
-fn what_only_seems_hidden_stays() {
+fn a_declaration_that_is_not_known_to_be_harmless_is_refused() {
+    for style in [
+        "opacity: 0",
+        "opacity: calc(1 - 1)",
+        "/* a: b */ OPACITY: 0 !important; opacity: 1",
+        r"\6fpacity: 0",
+        "visibility: hidden",
+        "mso-hide: all",
+        "font-size: 1pt",
+        "font: bold 0/0 a",
+        "color: transparent",
+        "color: white",
+        "color: hsl(0 0% 0% / 5%)",
+        "color: #000; background: #000",
+        "background: black",
+        "--ink: transparent; color: var(--ink)",
+        "color: var(--ink, #fff)",
+        "-webkit-text-fill-color: transparent",
+        "filter: blur(8px)",
+        "-webkit-filter: blur(8px)",
+        "zoom: 0.001",
+        "max-height: 0",
+        "height: 1em; overflow: hidden",
+        "width: 1px",
+        "position: absolute",
+        "left: -100em",
+        "margin: 0 0 0 -9999px",
+        "text-indent: 100%",
+        "letter-spacing: -1em",
+        "clip-path: inset(50%)",
+        "transform: translateX(-9999px)",
+        "animation: fade 0s forwards",
+        "a-new-way-to-hide: yes",
+    ] {
+        assert_is_refused("A", &write_quiz("", style));
+        assert_is_refused("A", &write_quiz(&format!(".c {{ {style} }}"), ""));
+        assert_is_refused(&format!("A <span style='{style}'>B</span>"), "");
+    }
+}
+
+#[test]
+fn a_style_is_judged_wherever_it_stands() {
+    let deep = format!("{}display: none", ".a {".repeat(2_000));
+    for sheet in [
+        ".quiz .a { display: none }",
+        "<!-- .a { display /* ; } */ : /**/ none } -->",
+        ".a { content: '}'; background: url(a;b); display: none }",
+        "@layer x, y; @media screen { .a { &.b { display: none } } }",
+        ":root { --shown: none } .a { display: var(--shown) }",
+        "@import 'answers.css';",
+        &deep,
+    ] {
+        assert_is_refused("A", &write_quiz(sheet, ""));
+    }
     for text in [
-        "<p style='color: rgb(0, 0, 0)'>Kept</p>",
-        "<p style='color: #ff0000; height: 0'>Kept</p>",
-        "<div style='height:0; padding-bottom:56%; overflow:hidden'>Kept</div>",
-        "<html><head><style>p{display:none} p.a{display:block}</style></head>\
-         <body><p class=a>Kept</p></body></html>",
-        "<html><head><style>@media print {p{display:none}} .a i{opacity:0}</style></head>\
-         <body><p>Kept</p></body></html>",
+        "<html><head><link rel=stylesheet href=a.css></head><body><p>a</p></body></html>",
+        "<html><body style='color:white'><p>a</p></body></html>",
+        "<p>a <font color=white>b</font></p>",
+        "<p style='color:#fff;background:#000'>a <b style='background:#fff'>b</b></p>",
+        "<table><tr><td bgcolor=black>a<td>b</table>",
+        "<table><col style='visibility:collapse'><tr><td>a<td>b</table>",
+        "<p>a</p><span style='opacity:0'>b",
+        "<p>a</p><my-answer style='opacity:0'>b</my-answer>",
+    ] {
+        assert_is_refused("A", text);
+    }
+}
+
+#[test]
+fn the_styles_of_ordinary_documents_are_allowed() {
+    let word = "<!-- @font-face {font-family:Calibri; panose-1:2 15 5 2;} \
+        p.MsoNormal {mso-style-unhide:no; margin:0in; mso-pagination:widow-orphan; \
+        font-size:11.0pt;} @page WordSection1 {size:8.5in 11.0in;} \
+        div.WordSection1 {page:WordSection1;} @list l0:level1 {mso-level-tab-stop:none;} -->";
+    for (sheet, style) in [
+        (
+            word,
+            "text-indent:-.25in;tab-stops:list .5in;color:windowtext;font:7.0pt Times",
+        ),
+        (
+            "",
+            "line-height:1.38;color:#000000;background-color:transparent;white-space:pre-wrap",
+        ),
+        (
+            "",
+            "orphans: 2; -webkit-text-stroke-width: 0px; display: inline !important; float: none",
+        ),
+        (
+            "",
+            "color: rgb(240, 246, 252); background-color: rgb(13, 17, 23); overflow: hidden",
+        ),
+        (
+            "",
+            "color: rgba(0, 0, 0, 0.87); position: relative; top: -0.5em; filter: none",
+        ),
+        (
+            "",
+            "color: var(--text, rgb(0, 0, 0)); font-size: calc(1em + 2vw)",
+        ),
+        (
+            "",
+            "--a: 1; --shadow: 0 0 #0000; color: rgb(55 65 81 / var(--a))",
+        ),
+        (
+            "/* .a { display: none } */ .a { content: ';display: none;' }",
+            "",
+        ),
+        ("@keyframes appear { from { opacity: 0 } }", ""),
+        (
+            "@import url(https://fonts.example.org/css?family=Inter);",
+            "",
+        ),
+    ] {
+        let (page, messages) = build_slide("A", &write_quiz(sheet, style));
+        assert!(page.contains("Answer"), "{sheet} {style}");
+        assert_eq!(messages, "", "{sheet} {style}");
+    }
+    for text in [
+        "<table style='color:white'><tr><td style='background:navy'>Kept</td></tr></table>",
+        "<style>td {border: 1px solid #ccc}</style>\
+         <table style='width:0px'><tr><td style='height:21px;overflow:hidden'>Kept</td></tr></table>",
+        "<p>Kept<span style='position:absolute;font-size:1px'>&nbsp;</span></p>",
         "Kept between <title> and </title>",
     ] {
         let (page, messages) = build_slide("A", text);
@@ -271,134 +364,9 @@ fn what_only_seems_hidden_stays() {
 }
 
 #[test]
-fn a_style_sheet_that_may_hide_something_gets_a_warning() {
-    for sheet in [
-        "div > p:not(.b){display:none}",
-        "@media (min-width: 9px){p{display:none}}",
-    ] {
-        let text = format!("<html><head><style>{sheet}</style></head><body><p>a</p></body></html>");
-        let (_, messages) = build_slide("A", &text);
-        assert!(messages.contains("style sheet may hide"), "{sheet}");
-    }
-}
-
-fn build_quiz(sheet: &str, style: &str) -> (String, String) {
-    let text = format!(
-        "<html><head><style>{sheet}</style></head><body><div class=quiz><p>Question</p>\
-         <p class='a b' style='{style}'>Answer</p></div></body></html>"
-    );
-    build_slide("A", &text)
-}
-
-#[test]
-fn styles_hide_what_they_hide_in_a_browser() {
-    for (sheet, style) in [
-        (".a { color: red; /* Note: later */ display: none }", ""),
-        (".a { display /* ; } */ : /**/ none }", ""),
-        (
-            ".a { content: '}'; background: url(a;b); display: none }",
-            "",
-        ),
-        (".a { display: none !important } .b { display: block }", ""),
-        (".a { display: none ! IMPORTANT; display: block }", ""),
-        (".a { display: none !important }", "display: block"),
-        (".a { display: none } .b { display: blok }", ""),
-        (".a { display: none } .b, :unknown { display: block }", ""),
-        (".a { i:hover { color: red } display: none }", ""),
-        (":is(i, b), .a { DISPLAY: NONE", ""),
-        (r".\61 { d\69splay: n\6f ne }", ""),
-        ("@layer x, y; @media screen { .a { display: none } }", ""),
-        (".a { font: 0/0 a }", ""),
-        (".a { height: 0 }", "overflow: hidden"),
-        ("", "/* a: b */ opacity: 0 !important; opacity: 1"),
-        ("", r"color: rgba(0, 0, 0, /* none */ 0); c\6flor: "),
-    ] {
-        let (page, messages) = build_quiz(sheet, style);
-        assert!(page.contains("Question"), "{sheet} {style}");
-        assert!(!page.contains("Answer"), "{sheet} {style}");
-        assert!(messages.contains("left out"), "{sheet} {style}");
-    }
-}
-
-#[test]
-fn styles_that_cannot_be_evaluated_get_a_warning() {
-    let deep = format!("{}display: none", ".a {".repeat(2_000));
-    let deep_value = format!(".a {{ opacity: {}0 }}", "calc(".repeat(2_000));
-    for (sheet, style) in [
-        ("@layer base { .a { display: none } }", ""),
-        ("@supports (color: red) { .a { display: none } }", ""),
-        ("@container (width > 0) { .a { opacity: 0 } }", ""),
-        ("@scope (.quiz) { .a { display: none } }", ""),
-        ("@MEDIA print, screen { .a { display: none } }", ""),
-        ("@import 'answers.css';", ""),
-        (".quiz { .a { display: none } }", ""),
-        (".quiz { p:last-child { display: none } }", ""),
-        (".a { &.b { display: none } }", ""),
-        (".a { @media (width > 0) { display: none } }", ""),
-        ("[class~=a] { display: none }", ""),
-        (".a::first-line { font-size: 0 }", ""),
-        (".quiz .a { height: 0 } .quiz .b { overflow: hidden }", ""),
-        (":root { --shown: none } .a { display: var(--shown) }", ""),
-        (".a { animation: fade 0s forwards }", ""),
-        ("", "--ink: transparent; color: var(--ink)"),
-        ("", "display: var(--shown, none)"),
-        ("", "opacity: calc(1 - 1)"),
-        (&deep, ""),
-        (&deep_value, ""),
-    ] {
-        let (page, messages) = build_quiz(sheet, style);
-        assert!(page.contains("Answer"), "{sheet} {style}");
-        assert!(messages.contains("may hide"), "{sheet} {style}");
-    }
-}
-
-#[test]
-fn styles_that_hide_nothing_get_no_warning() {
-    for (sheet, style) in [
-        ("/* .a { display: none } */", ""),
-        (".a { content: ';display: none;' }", ""),
-        (".a { display: block !important } p.b { display: none }", ""),
-        (
-            ".a { display: none !important }",
-            "display: block !important",
-        ),
-        (".a::before, .a:after, [hidden] { display: none }", ""),
-        ("@layer base { .a { color: red } .c { display: none } }", ""),
-        (".c { &:hover { display: none } }", ""),
-        ("@keyframes appear { from { opacity: 0 } }", ""),
-        (":root { --ink: #111 } .a { color: var(--ink) }", ""),
-        (
-            "",
-            "color: rgb(0 0 0 / var(--a)); font-size: calc(1em + 2vw)",
-        ),
-    ] {
-        let (page, messages) = build_quiz(sheet, style);
-        assert!(page.contains("Answer"), "{sheet} {style}");
-        assert_eq!(messages, "", "{sheet} {style}");
-    }
-}
-
-#[test]
-fn a_crafted_style_sheet_is_cheap() {
-    let sheet = format!("{}p{{{}}}", "p,".repeat(8_000), "top:0;".repeat(2_600));
-    assert!(build_quiz(&sheet, "").0.contains("Answer"));
-
-    let (sheet, body) = ("p{top:0}".repeat(1_000), "<p>a".repeat(1_000));
-    let text = format!("<html><head><style>{sheet}</style></head><body>{body}</body></html>");
-    assert!(build_slide("A", &text).1.contains("may hide"));
-}
-
-#[test]
 fn the_visible_cells_of_a_table_stay_under_their_headings() {
     let header = "<tr><th>a<th>b<th>c";
     for (columns, rows, expected) in [
-        ("", "<tr><td>1<td style='opacity:0'>X<td>3", "1||3"),
-        (
-            "",
-            "<tr><td style='color:transparent' colspan=2>X<td>3",
-            "||3",
-        ),
-        ("", "<tr><td>1<td class=invisible>X<td>3", "1||3"),
         ("", "<tr><td>1<td hidden>X<td>2<td>3", "1|2|3"),
         (
             "",
@@ -411,11 +379,7 @@ fn the_visible_cells_of_a_table_stay_under_their_headings() {
             "<tr><td>1<td>X<td>3",
             "1|3",
         ),
-        (
-            "<col span=2 style='visibility:collapse'>",
-            "<tr><td>X<td>X<td>3",
-            "3",
-        ),
+        ("<col span=2 hidden>", "<tr><td>X<td>X<td>3", "3"),
         (
             "<colgroup hidden><col><colgroup span=2>",
             "<tr><td>X<td>2<td>3",

@@ -3,9 +3,9 @@
 //!
 //! This only decides what the author has meant. Where an element ends is up to the parser.
 
+use crate::markdown::css_allowed::find_unsafe_styles;
 use crate::markdown::html_cleanup::is_link_within_site;
-use crate::markdown::html_hidden::{Concealment, Hiding};
-use crate::markdown::html_sheets::StyleSheets;
+use crate::markdown::html_hidden::{Visibility, is_plainly_hidden};
 use crate::markdown::html_tags::{COMMENT, FoundTag, find_tags};
 use crate::markdown::html_to_markdown::Destination;
 use crate::markdown::html_tree::SOURCE_ATTRIBUTE;
@@ -20,8 +20,6 @@ const INLINE: &str = "a abbr acronym b bdi bdo big cite code del dfn em font i i
                       time tt u var";
 const OTHER_ELEMENTS: &str = "br h1 h2 h3 h4 h5 h6 li ol pre source table ul wbr";
 const TABLE_PARTS: &str = "caption col colgroup tbody td tfoot th thead tr";
-/// Those that have no content, and so no end tag.
-const VOID: &str = "br col embed hr img input link meta source wbr";
 /// Those that a slide cannot show, or that may be private.
 const REFUSED: &str = "aside audio button canvas details embed form iframe input link math meta \
                        object script style svg template video";
@@ -50,9 +48,8 @@ const OPEN_ELEMENTS_MAX: usize = 64;
 pub(super) struct MixedText<'a> {
     cell: &'a str,
     pub tags: Vec<FoundTag>,
-    /// How each tag hides its content.
-    pub concealments: Vec<Concealment>,
-    pub sheets: StyleSheets,
+    /// Whether each tag shows its content.
+    pub visibilities: Vec<Visibility>,
     pub destination: Destination,
     /// Whether `<br>` stands for a newline, because the cell has none.
     pub breaks_lines_with_tags: bool,
@@ -67,20 +64,22 @@ impl<'a> MixedText<'a> {
         };
         let mut text = MixedText {
             cell,
-            sheets: StyleSheets::parse(cell, &tags),
             tags,
-            concealments: Vec::new(),
+            visibilities: Vec::new(),
             destination,
             breaks_lines_with_tags: destination != Destination::Line && !cell.contains('\n'),
         };
-        let tags = text.tags.iter();
-        text.concealments = tags.map(|tag| text.find_concealment(tag)).collect();
+        let mut unsafe_styles = find_unsafe_styles(cell, &text.tags);
+        let tags = text.tags.iter().enumerate();
+        text.visibilities = tags
+            .map(|(index, tag)| text.find_visibility(tag, unsafe_styles.remove(&index)))
+            .collect();
         text
     }
 
     pub fn needs_conversion(&self) -> bool {
         let tags = || self.tags.iter();
-        if self.concealments.iter().any(Concealment::may_hide) {
+        if (0..self.tags.len()).any(|index| self.may_hide(index)) {
             return true;
         }
         if tags().all(|tag| self.is_allowed(tag)) {
@@ -106,7 +105,7 @@ impl<'a> MixedText<'a> {
         (is_inline && !self.stands_like_word(tag)) || (is_convertible(tag) && tag.has_values())
     }
 
-    fn find_concealment(&self, tag: &FoundTag) -> Concealment {
+    fn find_visibility(&self, tag: &FoundTag, unsafe_style: Option<String>) -> Visibility {
         // A title may be about such an element, as in “Set <title>Home</title> first”.
         let is_running_text = self.destination == Destination::Blocks || self.cell.starts_with('<');
         let is_never_shown = tag.is_among(NEVER_SHOWN)
@@ -119,20 +118,21 @@ impl<'a> MixedText<'a> {
             || tag.has_values()
             || (is_convertible(tag) && tag.attributes.len() == 1);
 
-        if tag.is_end {
-            Concealment::default()
-        } else if is_never_shown || self.is_comment_in_line(tag) {
-            Concealment::from(Hiding::NoBox)
-        } else if is_element {
-            Concealment::of_tag(tag, &self.sheets)
+        if tag.is_end || self.destination == Destination::Notes {
+            Visibility::Shown
+        } else if is_never_shown
+            || self.is_comment_in_line(tag)
+            || (is_element && is_plainly_hidden(tag))
+        {
+            Visibility::Hidden
         } else {
-            Concealment::default()
+            unsafe_style.map_or(Visibility::Shown, Visibility::Doubtful)
         }
     }
 
     /// Whether a start tag may begin something that readers must not get.
     fn may_hide(&self, index: usize) -> bool {
-        self.destination != Destination::Notes && self.concealments[index].may_hide()
+        self.visibilities[index] != Visibility::Shown
     }
 
     /// Returns HTML in which all but the tags to be converted is escaped.
@@ -185,14 +185,13 @@ impl<'a> MixedText<'a> {
         let is_inside_table = open.iter().any(|outer| outer.name == "table");
         let has_own_place =
             tag.is_among(ENDED_BY_SIBLING) || (tag.is_among(TABLE_PARTS) && is_inside_table);
-        let is_empty = tag.name == COMMENT || tag.is_among(VOID);
         // No tag inside an `object` can end what is around it, so it holds all up to its end tag.
         let wrapper = with_index("<object>", index);
         match tag.partner {
             _ if has_own_place => with_index(self.source(tag), index),
             Some(_) if tag.is_end => converted + "</object>",
             Some(_) => wrapper + &converted,
-            None if is_empty => wrapper + &converted + "</object>",
+            None if tag.is_void() => wrapper + &converted + "</object>",
             None if tag.is_among(INLINE) && open.len() < OPEN_ELEMENTS_MAX => {
                 with_index(self.source(tag), index)
             }
@@ -208,7 +207,7 @@ impl<'a> MixedText<'a> {
             .filter(|_| tag.is_end)
             .map_or(tag, |start| &self.tags[start]);
         let is_inside = |names| open.iter().any(|outer| outer.is_among(names));
-        let is_lone = tag.partner.is_none() && !tag.is_among(VOID);
+        let is_lone = tag.partner.is_none() && !tag.is_void();
 
         // The tags in `git add <file>` and “a `<table>` has rows” are not meant as HTML.
         let is_element = match tag.name.as_str() {
@@ -238,7 +237,7 @@ impl<'a> MixedText<'a> {
         } else if is_link_within_site(tag) {
             with_index("<a>", index)
         } else if let Some(HtmlTag::RoleStart(role)) =
-            HtmlTag::parse(source).filter(|_| !self.concealments[index].may_hide())
+            HtmlTag::parse(source).filter(|_| !self.may_hide(index))
         {
             let span = format!("<span data-synod-role='{}'>", self.escape(role));
             with_index(&span, index)
@@ -261,7 +260,7 @@ impl<'a> MixedText<'a> {
     }
 
     /// Whether our Markdown may have this tag.
-    pub fn is_allowed(&self, tag: &FoundTag) -> bool {
+    fn is_allowed(&self, tag: &FoundTag) -> bool {
         HtmlTag::parse(self.source(tag)).is_some()
     }
 
@@ -277,6 +276,7 @@ impl<'a> MixedText<'a> {
             .iter()
             .any(|start| source.starts_with(start))
             || (is_page && tag.range.start == 0 && tag.name == COMMENT)
+            || (tag.name == "style" && self.content(tag).contains('{'))
             || (tag.name == "meta" && tag.attribute("charset").is_some())
             || (tag.name == "head" && !tag.is_end && tag.partner.is_some() && is_page)
     }

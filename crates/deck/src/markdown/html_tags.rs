@@ -2,8 +2,9 @@
 //!
 //! The Markdown parser says where HTML can be, html5ever reads each tag, and cssparser its style.
 
+use crate::markdown::css_blocks::split_value;
 use crate::markdown::expand_line_ending_br_tags;
-use cssparser::{Delimiter, ParseError, ToCss};
+use cssparser::{Delimiter, ParseError};
 use html5ever::Attribute;
 use html5ever::tokenizer::{
     BufferQueue, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer, TokenizerOpts,
@@ -64,9 +65,9 @@ impl FoundTag {
     pub fn style(&self, property: &str) -> Option<String> {
         let mut last = None;
         self.for_each_style_value(property, |value| {
-            let words = std::iter::from_fn(|| read_word(value));
-            let words: Vec<_> = words.take_while(|word| word != "!").collect();
-            last = Some(words.join(" ").to_lowercase());
+            let start = value.position();
+            while value.next().is_ok() {}
+            last = Some(split_value(value.slice_from(start)).join(" "));
         });
         last
     }
@@ -92,6 +93,11 @@ impl FoundTag {
     /// Whether its name is in a list that is separated by spaces.
     pub fn is_among(&self, names: &str) -> bool {
         names.split(' ').any(|name| name == self.name)
+    }
+
+    /// Whether its element has no content, and so no end tag.
+    pub fn is_void(&self) -> bool {
+        self.name == COMMENT || self.is_among("br col embed hr img input link meta source wbr")
     }
 
     /// Parses the tag that begins at `start`.
@@ -120,20 +126,6 @@ impl FoundTag {
             _ => None,
         }
     }
-}
-
-/// Reads the next word of a style's value. A function is one word, with its arguments.
-fn read_word(value: &mut cssparser::Parser<'_>) -> Option<String> {
-    let token = value.next().ok()?.clone();
-    if !matches!(token, cssparser::Token::Function(_)) {
-        return Some(token.to_css_string());
-    }
-    let arguments = value.parse_nested_block(|block| {
-        let start = block.position();
-        while block.next().is_ok() {}
-        Ok::<_, ParseError<()>>(block.slice_from(start))
-    });
-    Some(format!("{}{})", token.to_css_string(), arguments.ok()?))
 }
 
 /// Returns the tags of a cell in order, except those in code and formulas.
@@ -187,6 +179,12 @@ pub(crate) fn decode_entities(text: &str) -> String {
         }
     }
     decoded.replace(diagnostic::is_forbidden_control_char, "\u{fffd}")
+}
+
+/// Whether a text, which may have entities, has anything but spaces.
+pub(crate) fn has_visible_text(text: &str) -> bool {
+    let is_visible = |sign: char| !sign.is_whitespace() && !matches!(sign, '\u{200b}'..='\u{200d}');
+    text.contains(is_visible) && (!text.contains('&') || decode_entities(text).contains(is_visible))
 }
 
 /// Pairs each end tag with the innermost open start tag of the same name.

@@ -5,9 +5,10 @@
 //! | module         | what it does                                                      |
 //! |----------------|-------------------------------------------------------------------|
 //! | `html_source`  | decides which tags are meant as HTML, and escapes everything else |
+//! | `css_allowed`  | finds the styles that may hide text                               |
 //! | `html_tree`    | has html5ever parse that, so elements end where a browser's do    |
 //! | `html_cleanup` | marks permalinks, line numbers and other controls of a page       |
-//! | `html_hidden`  | marks what readers of that page would not see                     |
+//! | `html_hidden`  | leaves out what is plainly hidden, and refuses those styles       |
 //! | `html_tables`  | gives each cell its place, without the hidden rows and columns    |
 //! | `html_writer`  | writes what is left as Markdown                                   |
 //!
@@ -43,23 +44,18 @@ pub(crate) fn convert_html<'a>(
 ) -> Cow<'a, str> {
     let (markdown, losses) = convert(cell.text, destination);
     for (start_tag, loss) in losses {
-        let span = cell.subspan(start_tag.clone());
+        let span = cell.subspan(start_tag);
         diagnostics.push(match loss {
-            Loss::Hidden { is_error: true } => {
-                let source = cell.text[start_tag].replace('\n', " ");
-                Diagnostic::error(span, format!("`{source}` is not allowed in a caption"))
-                    .help(MOVE_NOTES_HINT)
-            }
-            Loss::Hidden { is_error: false } => Diagnostic::warning(
+            Loss::Hidden => Diagnostic::warning(
                 span,
                 "this marks speaker notes or hidden text, which is left out",
             )
             .help(MOVE_NOTES_HINT),
-            Loss::StyleSheet => Diagnostic::warning(
+            Loss::UnsafeStyle(style) => Diagnostic::error(
                 span,
-                "this style or style sheet may hide some text, but the slide shows all of it",
+                format!("this pasted style may hide text, which the slide would show: {style}"),
             )
-            .help("check the slide, and delete what readers must not see"),
+            .help("paste it as plain text (Ctrl+Shift+V), and delete what readers must not see"),
             Loss::Numbering => {
                 Diagnostic::warning(span, "this list is renumbered upwards, with digits")
                     .help("to keep its labels, use `<ul>` and type them into the items")
@@ -96,11 +92,9 @@ pub(crate) fn convert_html_in_line(cell: &str) -> Cow<'_, str> {
 /// What the Markdown lacks of an element.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Loss {
-    Hidden {
-        is_error: bool,
-    },
-    /// A rule that hides something under conditions that we do not evaluate.
-    StyleSheet,
+    Hidden,
+    /// A style that may hide text, in words for the message.
+    UnsafeStyle(String),
     Link,
     Numbering,
     /// Code that only its style marks as such.
@@ -124,7 +118,7 @@ fn convert(cell: &str, destination: Destination) -> (Cow<'_, str>, Vec<(Range<us
 
     let mut nodes = parse_html(&text.to_html());
     html_cleanup::mark_page_controls(&mut nodes, &text.tags);
-    let mut losses = html_hidden::mark_hidden_nodes(&mut nodes, &text);
+    let mut losses = html_hidden::mark_hidden_nodes(&mut nodes, &text.tags, &text.visibilities);
     html_tables::place_cells(&mut nodes);
     prune(&mut nodes);
     losses.extend(html_cleanup::list_lost_styles(&nodes, &text.tags));

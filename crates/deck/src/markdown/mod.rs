@@ -15,12 +15,13 @@
 
 pub(crate) mod as_typed;
 mod code_blocks;
+mod css_allowed;
+mod css_blocks;
 mod delimiters;
 pub(crate) mod filler;
 pub(crate) mod foreign_markup;
 mod html_cleanup;
 mod html_hidden;
-mod html_sheets;
 mod html_source;
 mod html_styles;
 mod html_tables;
