@@ -460,7 +460,7 @@ fn no_script_makes_markup_of_texts() {
 #[test]
 fn embedded_json_escapes_every_opening_angle_bracket() {
     let text = "<!-- <script> </script> ]]> \u{2028}";
-    let table = format!("{HEADER}0\t{text}\t`{text}`\t1\t0\t1\t0\n1\t{text}\t\t1\t1\t1\t1\n");
+    let table = format!("{HEADER}0\t\\{text}\t`{text}`\t1\t0\t1\t0\n1\t\\{text}\t\t1\t1\t1\t1\n");
     let scenes = "[scene.play]\nslides = [1]\nprotocol = \"play\"\ncast = { client = 1 }\n";
     let protocol = format!(
         "role client outside\n    sent = no or yes  \"{text}\"\n    action ask by hand\n        when sent = no\n\

@@ -223,17 +223,40 @@ fn notes_in_a_block_are_in_no_output() {
 }
 
 #[test]
+fn what_may_be_notes_or_a_comment_is_an_error() {
+    for (title, text) in [
+        ("A", "Why?<br>???<br>Classified"),
+        ("A", "Why?<br>Speaker notes: Classified"),
+        ("A", "- Why?<br>- **Speaker Notes:** Classified"),
+        ("A", "Why?<br><br>*Presenter's note*:<br>Classified"),
+        ("A", "Why? (Speaker notes: Classified)"),
+        ("A", "<p>Why?</p><p>speaker notes: Classified</p>"),
+        ("A", "Why? \\note{Classified}"),
+        ("A", "Why? \\note<2>[item]{Classified}"),
+        ("A", "Why? [Classified]{.notes}"),
+        ("A", "Why? ::: notes Classified :::"),
+        ("A", "Why?<br>[//]: # (Classified)"),
+        ("A", "Why?<br>% Classified"),
+        ("A", "Why? %%Classified%%"),
+        ("A", "Why? <!– Classified –>"),
+        (
+            "A",
+            "::: {.content-visible when-profile=staff}<br>Classified<br>:::",
+        ),
+        ("A <aside>Classified</aside>", ""),
+        ("A \\note{Classified}", ""),
+        ("Classified {visibility=hidden}", ""),
+    ] {
+        let table = format!("title\tsubtitle\n{title}\t{text}\n");
+        let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
+        assert!(site.is_none(), "{title} {text}");
+        assert!(messages.contains("`notes` column"), "{text}: {messages}");
+    }
+}
+
+#[test]
 fn markup_of_other_programs_that_may_be_text_stays_with_a_warning() {
     for (title, text, expected) in [
-        ("A", "Why?<br>???<br>Shown", "speaker notes"),
-        ("A", "- Why?<br>Note: Shown", "speaker notes"),
-        ("A", "Why? \\note{Shown}", "speaker notes"),
-        ("A", "Why? [Shown]{.notes}", "speaker notes"),
-        ("A", "Why? ::: notes Shown :::", "speaker notes"),
-        ("A", "Why?<br>[//]: # (Shown)", "a comment"),
-        ("A", "Why? <!– Shown –>", "a comment"),
-        ("A <aside>Shown</aside>", "", "speaker notes"),
-        ("Shown {visibility=hidden}", "", "hidden content"),
         ("A", "::: {.fragment}<br>Shown<br>:::", "line is ignored"),
         ("A", "Why?<br><br>--<br><br>Shown", "a pause"),
         ("A", "Why? \\pause Shown", "a pause"),
@@ -251,6 +274,12 @@ fn markup_of_other_programs_that_may_be_text_stays_with_a_warning() {
 fn ordinary_text_is_not_taken_for_notes() {
     for text in [
         "**Note:** Shown",
+        "- Why?<br>Note: Shown",
+        "Shown<br>Speaker notes\\: for readers",
+        "Shown in the speaker notes: nothing",
+        "Shown<br>% of voters",
+        "`Speaker notes: a` and `\\note{a}` are Shown",
+        "```<br>???<br>Speaker notes: Shown<br>```",
         "Take note: Shown. Why???",
         "Shown<br>???",
         "Why?<br>\\???<br>Shown",
@@ -269,7 +298,7 @@ fn ordinary_text_is_not_taken_for_notes() {
 
 #[test]
 fn notes_in_html_are_errors_that_name_the_column_for_notes() {
-    for text in ["<aside class='notes'>a</aside>", "a <!-- b -->"] {
+    for text in ["<aside>a</aside>", "a <!-- b -->"] {
         let (site, messages) = try_build(&deck_with_image(&[text], ""));
         assert!(site.is_none(), "{text}");
         assert!(messages.contains("the `notes` column"), "{messages}");

@@ -38,6 +38,8 @@ test("typed text is escaped only where it could be markup", () => {
   for (const [text, markdown] of [
     ["<script>", "\\<script>"], ["*a*", "\\*a\\*"], ["$a$", "\\$a\\$"], ["1. a", "1\\. a"],
     ["<br>", "&lt;br>"], ["[a](b)", "\\[a](b)"], ["::right::", "\\::right::"],
+    ["???", "\\???"], ["Speaker notes: a", "Speaker notes\\: a"], ["\\note{a}", "\\\\note{a}"],
+    ["% a", "\\% a"], ["a %%b%%", "a \\%%b\\%%"], ["a {.notes}", "a \\{.notes}"],
   ]) assert.equal(write(paragraph(schema.text(text))), markdown);
 });
 

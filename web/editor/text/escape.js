@@ -13,8 +13,14 @@ import { BOX_START, BULLETS, COLUMN_MARKER, ENVIRONMENT_START, PAUSE } from "./t
 const WORD_CHARACTER = /[\p{L}\p{N}]/u;
 /** Synod makes a link of such a URL, and there a backslash would not be an escape. */
 const BARE_URL = /(?<=^|[\s(])https?:\/\/(?!\S*(?:&#?\w+;|\W==\S))[^\s<>`|*$\\[\]]+(?=\s|$)/;
+/** The signs that Synod refuses, because other tools take them for notes. Here, the author sees them. */
+const NOTES_MARKERS = new RegExp([
+  /(?<=(?:[Ss]peaker|[Pp]resenter|SPEAKER|PRESENTER).{0,3}[Nn][OTESotes]{3,4} ?):/,
+  /(?<=^(?:exclude|hide|disabled)):(?= true)|:(?=:: notes)|%(?=%)/,
+  /\{(?=\.(?:notes|hidden|content-hidden)|visibility=)/,
+].map(({ source }) => source).join("|"));
 const CANDIDATES = new RegExp(
-  `${BARE_URL.source}|(?<=https?):(?=//)|(?<!=)=(?==)|[\\\\\`*_~$<&[\\]]`, "g");
+  `${BARE_URL.source}|${NOTES_MARKERS.source}|(?<=https?):(?=//)|(?<!=)=(?==)|[\\\\\`*_~$<&[\\]]`, "g");
 
 /**
  * @param {string} text The text of a paragraph, without code and formulas.
@@ -46,7 +52,8 @@ export function escapeText(text, hazards, isLabel) {
     switch (found) {
       // Synod reads `\(…\)` and `\[…\]` as formulas, even after another backslash.
       case "\\":
-        return /[()[\]]/.test(after) ? toEntity(found) : escapeIf(!/[\p{L}\p{N}]/u.test(after));
+        return /[()[\]]/.test(after) ? toEntity(found)
+          : escapeIf(!/[\p{L}\p{N}]/u.test(after) || /^(p|pdfpc)?note ?[{[<]/.test(rest));
       case "]":
         return isLabel ? toEntity(found) : found;
       case "[":
@@ -67,8 +74,10 @@ export function escapeText(text, hazards, isLabel) {
       case "$":
         return escapeIf(hazards.dollars);
       case "`":
+      case "%":
+      case "{":
         return escapeIf(true);
-      // The URL has markup in it or before it, so it must not become a link.
+      // The URL has markup in it or before it, so it must not become a link. Or it ends a marker of notes.
       case ":":
         return escapeIf(!isLabel);
       default:
@@ -84,7 +93,7 @@ export function escapeText(text, hazards, isLabel) {
  */
 export function escapeLineStart(line) {
   if (BULLETS.includes(line[0]) && /^.\s/.test(line)) return toEntity(line[0]) + line.slice(1);
-  const isMarker = /^(#{1,6}(\s|$)|>|[-+*](\s|$)|=+$|:::)/.test(line)
+  const isMarker = /^(#{1,6}(\s|$)|>|[-+*](\s|$)|=+$|:::|\?\?\?$|% (?!of )|\^ )/.test(line)
     || [COLUMN_MARKER, PAUSE, BOX_START, ENVIRONMENT_START].some((start) => start.test(line));
   const isRule = /^[-|:\s]+$/.test(line) && line.includes("-");
   return isMarker || isRule ? `\\${line}` : line.replace(/^(\d{1,9})([.)](\s|$))/, "$1\\$2");

@@ -138,7 +138,7 @@ impl Checker {
         match event {
             Event::Text(_) => {
                 self.has_warned_about_lines |= warn_about_missing_fence(input, &range);
-                warn_about_other_tools_markup(input, range.clone());
+                report_other_tools_markup(input, range.clone());
                 self.check_written_line_break(input, range.clone());
                 self.check_backslash_in_path(input, range.start);
                 check_emoji_names(input, range.clone());
@@ -191,7 +191,7 @@ impl Checker {
         let (before, rest) = input.text.split_at(range.start + offset);
         let word = before.rsplit([' ', '\n']).next().unwrap_or_default();
         let is_path = word.ends_with('\\') || word.get(1..2) == Some(":");
-        // That command of LaTeX has its own warning.
+        // That command of LaTeX has its own error.
         if !is_path && !rest.starts_with("\\note") && !self.has_warned_about_lines {
             self.has_warned_about_lines = true;
             let help =
@@ -356,10 +356,7 @@ impl Checker {
                     _ => html,
                 };
                 let message = format!("`{}` is not allowed in a caption", quoted.trim());
-                let help = if ["<!--", "notes", "hidden"]
-                    .iter()
-                    .any(|sign| html.contains(sign))
-                {
+                let help = if ["<!--", "<aside"].iter().any(|sign| html.contains(sign)) {
                     foreign_markup::MOVE_NOTES_HINT
                 } else if html.contains("<details") || html.contains("</details") {
                     "remove `<details>` and `</details>` to show what is between them"
@@ -385,22 +382,18 @@ impl Checker {
     }
 }
 
-/// Warns about the markup of other programs in running text that readers see.
-pub(crate) fn warn_about_other_tools_markup(input: &mut Input<'_>, range: Range<usize>) {
+/// Reports the markup of other programs in running text that readers see.
+pub(crate) fn report_other_tools_markup(input: &mut Input<'_>, range: Range<usize>) {
     if input.kind == TextKind::Notes {
         return;
     }
     let text = input.text;
     // Only the cells of slides are pasted from other programs line by line.
     let has_lines = input.kind != TextKind::Line && input.context.preserves_line_breaks;
-    if has_lines
-        && let Some(warning) = foreign_markup::detect_unsupported_line_markup(text, range.start)
-    {
-        input.report_warning(warning.range, warning.message, warning.help);
-    }
-
-    for warning in foreign_markup::detect_unsupported_inline_markup(text, range) {
-        input.report_warning(warning.range, warning.message, warning.help);
+    let line = foreign_markup::detect_unsupported_line_markup(text, range.start);
+    let inline = foreign_markup::detect_unsupported_inline_markup(text, range);
+    for markup in line.filter(|_| has_lines).into_iter().chain(inline) {
+        input.report(markup.severity, markup.range, markup.message, markup.help);
     }
 }
 

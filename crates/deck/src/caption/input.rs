@@ -51,8 +51,7 @@ impl Input<'_> {
         message: impl Into<String>,
         help: impl Into<Help>,
     ) {
-        let warning = Diagnostic::warning(self.source_span(range), message);
-        self.diagnostics.push(warning.help(help));
+        self.report(Severity::Warning, range, message, help);
     }
 
     /// Reports an error, or only a warning if the text is lenient.
@@ -62,12 +61,22 @@ impl Input<'_> {
         message: impl Into<String>,
         help: impl Into<Help>,
     ) {
-        let error = Diagnostic::error(self.source_span(range), message).help(help);
-        let severity = if self.tolerates_invalid_markup() {
-            Severity::Warning
+        if self.tolerates_invalid_markup() {
+            self.report(Severity::Warning, range, message, help);
         } else {
-            error.severity
-        };
+            self.report(Severity::Error, range, message, help);
+        }
+    }
+
+    /// Reports with this severity, even if the text is lenient.
+    pub fn report(
+        &mut self,
+        severity: Severity,
+        range: Range<usize>,
+        message: impl Into<String>,
+        help: impl Into<Help>,
+    ) {
+        let error = Diagnostic::error(self.source_span(range), message).help(help);
         self.diagnostics.push(Diagnostic { severity, ..error });
     }
 

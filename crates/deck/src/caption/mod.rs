@@ -219,9 +219,10 @@ fn parse_blocks(
     let span = typed.span.clone();
     let cell = &Cell { text, span };
     let lines = markdown::expand_line_ending_br_tags(cell.text);
-    let (public, warnings) = foreign_markup::blank_hidden_blocks(&lines);
-    diagnostics.extend(warnings.into_iter().map(|warning| {
-        Diagnostic::warning(cell.subspan(warning.range), warning.message).help(warning.help)
+    let (public, blocks) = foreign_markup::blank_hidden_blocks(&lines);
+    diagnostics.extend(blocks.into_iter().map(|block| Diagnostic {
+        severity: block.severity,
+        ..Diagnostic::error(cell.subspan(block.range), block.message).help(block.help)
     }));
 
     let markdown = PreparedMarkdown::from_cell(&public);

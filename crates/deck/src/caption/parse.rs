@@ -107,7 +107,7 @@ impl<'a> TextParser<'a> {
             self.checker.open_elements.push(tag.to_end());
             self.consume_element_text();
         }
-        check::warn_about_other_tools_markup(&mut self.input, range.clone());
+        check::report_other_tools_markup(&mut self.input, range.clone());
         self.tree.push_text(&self.input.text[range]);
     }
 

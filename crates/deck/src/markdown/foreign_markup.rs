@@ -1,21 +1,24 @@
-//! Warns about the markup of other slide tools, and removes their speaker notes.
+//! Reports the markup of other slide tools, and removes their speaker notes.
 //!
-//! Only a block that is explicitly hidden is removed. Anything that could also be ordinary text,
-//! such as a line that begins with `Note:`, stays on the slide and gets a warning.
+//! Only a block that is explicitly hidden is removed. Any other sign of notes or comments, such as
+//! a line `???`, could also be meant for readers. That is an error, because a leak cannot be undone.
 
 use crate::markdown::code_blocks::CodeFenceTracker;
 use crate::markdown::filler::{LETTER, SPACE};
 use crate::markdown::markers::{block_attributes, has_block_class};
+use diagnostic::Severity;
 use pulldown_cmark::RefDefs;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// Markup that does not do what its author expects.
-pub(crate) struct MarkupWarning {
+pub(crate) struct ForeignMarkup {
     /// Its range in the text.
     pub range: Range<usize>,
-    /// The warning, which says what readers get instead.
+    /// An error if it may be private.
+    pub severity: Severity,
+    /// Says what readers get instead.
     pub message: String,
     /// A hint on what to write instead.
     pub help: &'static str,
@@ -24,10 +27,22 @@ pub(crate) struct MarkupWarning {
 /// The classes of the blocks that Pandoc and Quarto keep from the audience.
 pub(crate) const HIDDEN_CLASSES: [&str; 4] = ["notes", "speaker-notes", "hidden", "content-hidden"];
 
+/// The classes of other blocks that may be meant for some readers only.
+const DOUBTFUL_CLASSES: [&str; 8] = [
+    "answer",
+    "comment",
+    "content-hidden",
+    "content-visible",
+    "hide",
+    "private",
+    "solution",
+    "speaker",
+];
+
 /// The hint for a text that seems to be meant for the speaker.
 pub(crate) const MOVE_NOTES_HINT: &str = "if it is for the speaker, move it to the `notes` column";
-const NOTE_PREFIX_HINT: &str = "if it is for the speaker, move it to the `notes` column; if it is \
-                                for readers, write it in bold: `**Note:**`";
+const LABEL_HINT: &str = "if it is for the speaker, move it to the `notes` column; if it is for \
+                          readers, put a backslash before the colon";
 const COMMENT_HINT: &str = "if it is for the speaker, move it to the `notes` column; if it is for \
                             readers, put a backslash before the first character";
 const HIDE_HINT: &str =
@@ -36,7 +51,7 @@ const PAUSE_HINT: &str = "for a pause, write `. . .` on a line of its own";
 
 /// Replaces the hidden blocks of a text, such as `::: notes`, with spaces, so that everything else
 /// keeps its offset. Warns about them, and about other blocks whose fences are ignored.
-pub(crate) fn blank_hidden_blocks(text: &str) -> (Cow<'_, str>, Vec<MarkupWarning>) {
+pub(crate) fn blank_hidden_blocks(text: &str) -> (Cow<'_, str>, Vec<ForeignMarkup>) {
     if !text.contains(":::") {
         return (text.into(), Vec::new());
     }
@@ -58,7 +73,7 @@ pub(crate) fn blank_hidden_blocks(text: &str) -> (Cow<'_, str>, Vec<MarkupWarnin
         if opens && depth == 0 && (hides || !has_block_class(mark, &["column", "columns"])) {
             // `public` keeps every offset, so its length is where this line begins in `text`.
             let start = public.len() + line.len() - line.trim_start().len();
-            warnings.push(fenced_block_warning(start..start + mark.len(), hides));
+            warnings.push(report_fenced_block(mark, start, hides));
         }
 
         if hides {
@@ -84,27 +99,29 @@ fn has_hidden_block_class(attributes: &str) -> bool {
     has_block_class(attributes, &HIDDEN_CLASSES) && !block_attributes(attributes).any(is_condition)
 }
 
-fn fenced_block_warning(range: Range<usize>, is_hidden: bool) -> MarkupWarning {
-    let (message, help) = if is_hidden {
-        (
-            "this block is not shown, up to its closing `:::` or the end of the text",
-            MOVE_NOTES_HINT,
-        )
+fn report_fenced_block(fence: &str, start: usize, is_hidden: bool) -> ForeignMarkup {
+    let remove =
+        "remove the `:::` lines; move anything that readers must not see to the `notes` column";
+    let (severity, message, help) = if is_hidden {
+        let message = "this block is not shown, up to its closing `:::` or the end of the text";
+        (Severity::Warning, message, MOVE_NOTES_HINT)
+    } else if has_block_class(fence, &DOUBTFUL_CLASSES) {
+        let message = "other tools may hide this block, but readers would see it";
+        (Severity::Error, message, remove)
     } else {
-        (
-            "this line is ignored, and readers see the block below it as ordinary text",
-            "remove the `:::` lines; move anything that readers must not see to the `notes` column",
-        )
+        let message = "this line is ignored, and readers see the block below it as ordinary text";
+        (Severity::Warning, message, remove)
     };
-    MarkupWarning {
-        range,
+    ForeignMarkup {
+        range: start..start + fence.len(),
+        severity,
         message: message.to_string(),
         help,
     }
 }
 
 /// Checks for foreign markup that applies to a whole line, if `start` is at the beginning of one.
-pub(crate) fn detect_unsupported_line_markup(text: &str, start: usize) -> Option<MarkupWarning> {
+pub(crate) fn detect_unsupported_line_markup(text: &str, start: usize) -> Option<ForeignMarkup> {
     let before = text[..start].trim_end_matches([' ', '>', LETTER, SPACE]);
     if !before.is_empty() && !before.ends_with('\n') {
         return None;
@@ -116,14 +133,22 @@ pub(crate) fn detect_unsupported_line_markup(text: &str, start: usize) -> Option
     let has_more = || !below.trim().is_empty();
     let begins = |prefixes: &[&str]| starts_with_any_ignoring_case(line, prefixes);
 
-    let (meaning, help) = match line {
-        "???" if has_more() => ("the start of speaker notes", COMMENT_HINT),
-        "--" if has_more() => ("a pause", PAUSE_HINT),
-        "exclude: true" | "hide: true" | "disabled: true" => ("a hidden slide", HIDE_HINT),
-        _ if begins(&["note:", "notes:", "speaker note:", "speaker notes:"]) => {
-            ("the start of speaker notes", NOTE_PREFIX_HINT)
+    let range = start..start + line.len();
+    let private = match line {
+        "???" if has_more() => Some(("the start of speaker notes", COMMENT_HINT)),
+        "exclude: true" | "hide: true" | "disabled: true" => Some(("a hidden slide", HIDE_HINT)),
+        _ if begins(&["% of "]) => None,
+        _ if begins(&["% ", "%%", "^ ", "[//]:", "[comment]:"]) => {
+            Some(("a comment", COMMENT_HINT))
         }
-        _ if begins(&["% ", "%%", "^ ", "[//]:", "[comment]:"]) => ("a comment", COMMENT_HINT),
+        _ => None,
+    };
+    if let Some((meaning, help)) = private {
+        return Some(report_markup(range, Severity::Error, meaning, help));
+    }
+
+    let (meaning, help) = match line {
+        "--" if has_more() => ("a pause", PAUSE_HINT),
         _ if begins(&["[!"]) && line.contains(']') => (
             "a callout",
             "start it with `> [!NOTE]`, `[!TIP]`, `[!IMPORTANT]`, `[!WARNING]` or `[!CAUTION]`",
@@ -138,11 +163,7 @@ pub(crate) fn detect_unsupported_line_markup(text: &str, start: usize) -> Option
         ),
         _ => return None,
     };
-    Some(unsupported_markup_warning(
-        start..start + line.len(),
-        meaning,
-        help,
-    ))
+    Some(report_markup(range, Severity::Warning, meaning, help))
 }
 
 /// Returns whether a line begins with a class of the slide tool remark, such as `.center[`.
@@ -164,6 +185,7 @@ fn is_autocorrected_table_rule(line: &str) -> bool {
 struct ForeignInlineMarkup {
     /// The ways in which it can begin.
     prefixes: &'static [&'static str],
+    severity: Severity,
     /// What it means in those tools.
     meaning: &'static str,
     /// A hint on what to write instead.
@@ -172,28 +194,43 @@ struct ForeignInlineMarkup {
 
 const INLINE_MARKUP: [ForeignInlineMarkup; 5] = [
     ForeignInlineMarkup {
-        prefixes: &["\\note{", "\\note[", "{.notes", "::: notes", "<aside"],
+        prefixes: &[
+            "\\note{",
+            "\\note[",
+            "\\note<",
+            "\\note {",
+            "\\pnote{",
+            "\\pdfpcnote{",
+            "{.notes",
+            "::: notes",
+            "<aside",
+        ],
+        severity: Severity::Error,
         meaning: "speaker notes",
         help: MOVE_NOTES_HINT,
     },
     // Autocorrection turns the hyphens of a comment into a dash.
     ForeignInlineMarkup {
         prefixes: &["<!--", "<!–", "<!—"],
+        severity: Severity::Error,
         meaning: "a comment",
         help: MOVE_NOTES_HINT,
     },
     ForeignInlineMarkup {
         prefixes: &["{.hidden", "{.content-hidden", "{visibility="],
+        severity: Severity::Error,
         meaning: "hidden content",
         help: HIDE_HINT,
     },
     ForeignInlineMarkup {
         prefixes: &["\\pause"],
+        severity: Severity::Warning,
         meaning: "a pause",
         help: PAUSE_HINT,
     },
     ForeignInlineMarkup {
         prefixes: &["\\begin{"],
+        severity: Severity::Warning,
         meaning: "LaTeX",
         help: "put a formula between `$$` and `$$`; write lists and tables in Markdown",
     },
@@ -203,29 +240,68 @@ const INLINE_MARKUP: [ForeignInlineMarkup; 5] = [
 pub(crate) fn detect_unsupported_inline_markup(
     text: &str,
     range: Range<usize>,
-) -> impl Iterator<Item = MarkupWarning> {
+) -> impl Iterator<Item = ForeignMarkup> {
     let bytes = text.as_bytes();
     // All markup begins with one of these ASCII characters, so each offset is a character boundary.
-    let starts = range.filter(|offset| matches!(bytes[*offset], b'\\' | b'{' | b':' | b'<'));
+    let starts = range.filter(|offset| b"\\{:<%SsPp".contains(&bytes[*offset]));
 
     starts.filter_map(move |offset| detect_inline_markup_at(text, offset))
 }
 
-fn detect_inline_markup_at(text: &str, offset: usize) -> Option<MarkupWarning> {
+fn detect_inline_markup_at(text: &str, offset: usize) -> Option<ForeignMarkup> {
     let (before, rest) = text.split_at(offset);
     if before.ends_with('\\') {
         return None;
+    }
+
+    if let Some(length) = measure_notes_label(before, rest) {
+        let meaning = "the start of speaker notes";
+        return Some(report_markup(
+            offset..offset + length,
+            Severity::Error,
+            meaning,
+            LABEL_HINT,
+        ));
+    }
+    // Obsidian's comments stand between two of these.
+    if rest.starts_with("%%") && before.ends_with(' ') && rest[2..].contains("%%") {
+        return Some(report_markup(
+            offset..offset + 2,
+            Severity::Error,
+            "a comment",
+            COMMENT_HINT,
+        ));
     }
 
     for kind in &INLINE_MARKUP {
         for prefix in kind.prefixes {
             if rest.starts_with(prefix) {
                 let range = offset..offset + prefix.len();
-                return Some(unsupported_markup_warning(range, kind.meaning, kind.help));
+                return Some(report_markup(range, kind.severity, kind.meaning, kind.help));
             }
         }
     }
     None
+}
+
+/// Returns the length of a label such as `**Speaker notes:**` at the start of `rest`, if a text
+/// follows it. Within a line, small letters are part of a sentence.
+fn measure_notes_label(before: &str, rest: &str) -> Option<usize> {
+    let owners = ["speaker", "presenter"];
+    if !starts_with_any_ignoring_case(rest, &owners) {
+        return None;
+    }
+    let (label, notes) = rest.split_once(':')?;
+    let letters = label
+        .chars()
+        .filter(|sign| !"*_ -'’".contains(*sign) && !sign.is_control());
+    let name = letters.collect::<String>().to_lowercase();
+    let noun = owners.iter().find_map(|owner| name.strip_prefix(owner))?;
+
+    let line = before.rsplit('\n').next().unwrap_or_default();
+    let is_label = rest.starts_with(char::is_uppercase) || !line.contains(char::is_alphabetic);
+    let is_notes = ["note", "notes", "snote", "snotes"].contains(&noun);
+    (is_label && is_notes && notes.contains(char::is_alphanumeric)).then_some(label.len() + 1)
 }
 
 /// Returns the lines such as `[1]: Lamport1978` that no link refers to. Markdown takes them for
@@ -262,14 +338,21 @@ fn starts_with_any_ignoring_case(line: &str, prefixes: &[&str]) -> bool {
     })
 }
 
-fn unsupported_markup_warning(
+fn report_markup(
     range: Range<usize>,
+    severity: Severity,
     meaning: &str,
     help: &'static str,
-) -> MarkupWarning {
-    MarkupWarning {
+) -> ForeignMarkup {
+    let result = if severity == Severity::Error {
+        "readers would see it"
+    } else {
+        "Synod shows it as plain text"
+    };
+    ForeignMarkup {
         range,
-        message: format!("other tools treat this as {meaning}, but Synod shows it as plain text"),
+        severity,
+        message: format!("other tools treat this as {meaning}, but {result}"),
         help,
     }
 }
