@@ -318,10 +318,38 @@ fn a_struck_out_cell_gets_a_warning() {
 }
 
 #[test]
-fn a_column_that_seems_to_hide_rows_gets_advice_that_works() {
-    let table = "Heading,Body,Hide?\nA,a,\nB,b,yes\n";
-    let (_, diagnostics) = parse(table, "");
-    assert!(diagnostics[0].message.contains("hides no slides"));
-    let (slides, diagnostics) = parse(&table.replace("Hide?", "hidden"), "");
+fn a_column_that_seems_to_hide_rows_is_an_error_with_remedies_that_work() {
+    let many_rows = "A,a,\n".repeat(40);
+    for (header, rows) in [
+        ("Heading,Body,Hide?", "A,a,\nB,b,yes\n"),
+        ("title,subtitle,skip", "A,a,FALSE\nB,b,TRUE\n"),
+        ("title,subtitle,Draft", &format!("{many_rows}B,b,draft\n")),
+        ("title,subtitle,Is visible", "A,a,x\nB,b,\n"),
+        ("title,subtitle,Show slide", "A,a,y\nB,b,n\n"),
+    ] {
+        let table = format!("{header}\n{rows}");
+        let name = header.rsplit(',').next().expect("it has a column");
+        let (_, diagnostics) = parse(&table, "");
+        assert_eq!(diagnostics.len(), 1, "{header}");
+        assert_eq!(diagnostics[0].severity, synod::diagnostic::Severity::Error);
+        assert!(diagnostics[0].message.contains("seems to hide"), "{header}");
+
+        let (_, diagnostics) = parse(&table, &format!("[columns]\nignored = \"{name}\""));
+        assert!(diagnostics.is_empty(), "{header}");
+    }
+    let (slides, diagnostics) = parse("Heading,Body,hidden\nA,a,\nB,b,yes\n", "");
     assert_eq!((slides.len(), diagnostics.len()), (1, 0));
+}
+
+#[test]
+fn a_column_that_would_hide_no_row_is_ignored() {
+    for table in [
+        "Heading,Body,Skip\nA,a,no\nB,b,\n",
+        "Heading,Body,Visible\nA,a,\nB,b,\n",
+        "Heading,Body,Draft\nA,a,yes\nB,b,the first wording\n",
+        "Heading,Body,Reviewed\nA,a,yes\nB,b,no\n",
+        "Heading,Body,Draft,hidden\nA,a,no,\nB,b,yes,yes\n",
+    ] {
+        assert!(parse(table, "").1.is_empty(), "{table}");
+    }
 }

@@ -354,41 +354,42 @@ fn a_spreadsheet_that_cannot_be_read_completely_is_a_mistake() {
 }
 
 #[test]
+fn a_stray_quote_that_swallows_rows_is_an_error() {
+    for table in [
+        "title\tsubtitle\tnotes\nA\t\"Small\tClassified\nB\tWe sell 12\"\t\n",
+        "title\tsubtitle\tnotes\nA\t\"Small\tClassified\n\nB\tWe sell 12\"\n",
+        "title\tsubtitle\tnotes\nA\t\"Small\nB\tb\tClassified\nC\tWe sell 12\"\n",
+        "title,subtitle,notes\nA,\"Small, we say,Classified\nB,We sell 12\",\n",
+        "title\tsubtitle\nA\t\"Kinds:\na\tone\nb\ttwo\"\n",
+    ] {
+        let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
+        assert!(site.is_none(), "{table}");
+        assert!(messages.contains("which look like rows"), "{messages}");
+    }
+}
+
+#[test]
 fn a_quoted_cell_with_tabs_and_line_breaks_is_one_cell() {
-    for (table, n_slides, has_warning) in [
-        ("title\tsubtitle\nA\t\"Kinds:\na\tone\nb\ttwo\"\n", 1, true),
-        ("title\tsubtitle\nA\t\"if x:\n\treturn\"\n", 1, true),
+    for (table, n_slides) in [
+        ("title\tsubtitle\nA\t\"if x:\n\treturn\"\n", 1),
         (
-            "title\tsubtitle\thidden\nA\t\"a\tone\nb\ttwo\"\t0\n",
+            "title\tsubtitle\nA\t\"Kinds:\n•\tone\no\ttwo\n1.\tthree\"\n",
             1,
-            true,
         ),
-        ("title\tsubtitle\nA\t\"a\tone\nb\ttwo\"\n", 1, false),
+        ("title\tsubtitle\nA\t\"a\tone\nb\ttwo\"\n", 1),
+        ("title,subtitle,notes\nA,\"One, two\nThree, four\",\n", 1),
+        ("title,subtitle\nA,\"Call\nf(a,b)\"\n", 1),
         // Somebody has typed a quotation that runs over two slides.
         (
             "state\ttitle\tsubtitle\n1\tA\t\"To be,\n2\tB\tor not\"\n",
             2,
-            false,
         ),
-        (
-            "title\tsubtitle\tscene\nA\t\"To be,\t\nB\tor not\"\t\n",
-            2,
-            false,
-        ),
-        (
-            "title\tsubtitle\tnotes\nA\t\"To be,\t\nB\tor not\"\t\n",
-            2,
-            false,
-        ),
+        ("title\tsubtitle\tscene\nA\t\"To be,\t\nB\tor not\"\t\n", 2),
+        ("title\tsubtitle\tnotes\nA\t\"To be,\t\nB\tor not\"\t\n", 2),
     ] {
         let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
         let site = site.unwrap_or_else(|| panic!("{messages}"));
         assert_eq!(site.files.contains_key("2.html"), n_slides == 2, "{table}");
-        assert_eq!(
-            messages.contains("read as one cell"),
-            has_warning,
-            "{table}"
-        );
     }
 }
 

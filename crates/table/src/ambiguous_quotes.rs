@@ -1,10 +1,10 @@
 //! Distinguishes a quoted multi-line cell from a quotation that runs over several slides.
 //!
 //! If a cell has tabs and line breaks in just the right places, each of its lines looks like a
-//! whole row. Other programs read it as one cell, and so do we, unless the lines have plausible
-//! slide settings in the right columns. Comma-separated tables are never in doubt: text is full of
-//! commas, so quotes there are taken to be CSV quoting.
+//! whole row. If these lines have plausible slide settings in the right columns, they are rows.
+//! Otherwise it is an error, unless they are a list or indented code.
 
+use crate::cells::RawCell;
 use crate::schema::Column;
 
 /// The words that people type for a boolean in a numeric column.
@@ -14,6 +14,43 @@ const BOOLEAN_WORDS: [&str; 5] = ["x", "yes", "no", "true", "false"];
 pub fn is_ambiguous_row(row: &str, n_columns: usize) -> bool {
     let is_whole = |line: &str| line.matches('\t').count() + 1 == n_columns;
     row.contains('\n') && row.split('\n').all(is_whole)
+}
+
+/// Returns whether the cells of a row with several lines may be several rows.
+pub fn may_swallow_rows(text: &str, cells: &[RawCell], separator: char, n_columns: usize) -> bool {
+    let row = &text[cells[0].range.start..cells[cells.len() - 1].range.end];
+    let lines: Vec<&str> = row.lines().filter(|line| !line.trim().is_empty()).collect();
+    let counts: Vec<usize> = lines
+        .iter()
+        .map(|line| count_cells(line, separator))
+        .collect();
+    let begins_like_row = |line: &&str| {
+        let first = line.split(separator).next().unwrap_or_default().trim();
+        let is_list_marker = first == "o" || (first.len() <= 3 && first.ends_with(['.', ')']));
+        first.contains(char::is_alphanumeric) && !is_list_marker
+    };
+    if !lines.iter().skip(1).any(begins_like_row) {
+        return false;
+    }
+
+    if separator == '\t' {
+        // People omit the empty cells at the end of a row, but programs do not.
+        let may_be_short = counts[0] == n_columns || cells.len() < n_columns;
+        return may_be_short && counts.iter().all(|count| (2..=n_columns).contains(count));
+    }
+    // Text is full of commas, so it takes more: the quote must swallow a cell of its own line, too.
+    let n_on_first_line = cells
+        .iter()
+        .filter(|cell| cell.range.start - cells[0].range.start <= lines[0].len());
+    n_on_first_line.count() < n_columns && counts.iter().all(|count| *count == n_columns)
+}
+
+/// Counts the cells that a line has without quotes. In a sentence, a space follows a comma.
+fn count_cells(line: &str, separator: char) -> usize {
+    let later = line.split(separator).skip(1);
+    1 + later
+        .filter(|cell| separator == '\t' || !cell.starts_with(' '))
+        .count()
 }
 
 /// Returns whether the lines of an ambiguous row are separate rows. `layout` has the requested

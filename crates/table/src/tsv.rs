@@ -278,7 +278,7 @@ fn parse_table(reader: &Reader, schema: &dyn Schema) -> Table {
             continue;
         }
 
-        warn_if_cell_looks_like_rows(reader, &table, &cells);
+        report_if_cell_looks_like_rows(reader, &table, &cells);
         first_unnamed =
             first_unnamed.or_else(|| find_cell_in_unnamed_column(source_text, header, &cells));
         if !is_sheet && is_space_separated(source_text, header, &cells) {
@@ -432,19 +432,28 @@ fn is_code_fence(text: &str) -> bool {
     text.len() - language.len() >= 3 && language.bytes().all(|byte| byte.is_ascii_lowercase())
 }
 
-/// Warns about a quoted cell whose lines could also be rows.
-fn warn_if_cell_looks_like_rows(reader: &Reader, table: &Table, cells: &[RawCell]) {
+/// Reports a quoted cell whose lines could also be rows. It would show their other cells, which may
+/// be notes.
+fn report_if_cell_looks_like_rows(reader: &Reader, table: &Table, cells: &[RawCell]) {
     let source_text = &reader.source.text;
-    if table.row_text_if_lines_look_like_rows(cells).is_some()
-        && let Some(cell) = cells
-            .iter()
-            .find(|cell| cell.text(source_text).contains('\n'))
+    let has_lines = |cell: &&RawCell| source_text[cell.range.clone()].contains('\n');
+    if table.source.cells.is_empty()
+        && let Some(cell) = cells.iter().find(has_lines)
+        && ambiguous_quotes::may_swallow_rows(
+            source_text,
+            cells,
+            table.separator,
+            table.layout.len(),
+        )
     {
-        let message = "the lines between these quotes look like rows, but are read as one cell";
-        let help = "if this is one cell, replace its tabs with spaces; if these are rows, use \
-                    curly quotes, “ and ”";
+        let message = "this quotation mark makes one cell of the lines below, which look like rows";
+        let help = format!(
+            "if they are rows, remove the mark, or use curly quotes, “ and ”; if this is one \
+             cell, replace each {} in it with a space, or its line breaks with `<br>`",
+            header::separator_name(table.separator)
+        );
         let quote = reader.span(cell.range.start..cell.range.start + 1);
-        reader.warning(&quote, message, help);
+        reader.error(&quote, message, help);
     }
 }
 

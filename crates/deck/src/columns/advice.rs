@@ -36,20 +36,6 @@ impl<'a> Advice<'a> {
         }
     }
 
-    /// Warns about an ignored column whose author expects it to hide rows. The remedy is not a
-    /// setting, so that it does not get in the way of other advice.
-    pub fn hiding_column_warning(&self) -> Option<Diagnostic> {
-        let positions = self.open_columns(|column| {
-            let name = bare_name(&column.header);
-            let name = name.trim_end_matches('?').trim_end_matches(" slide");
-            ["hide", "hidden", "skip", "exclude"].contains(&name)
-        });
-        let column = &self.found[*positions.first()?];
-        let message = format!("the column {} hides no slides", quote_header(column));
-        let help = "if it should, rename it to `hidden`, and write `yes` in the rows to leave out";
-        Some(Diagnostic::warning(column.span.clone(), message).help(help))
-    }
-
     /// Warns about the columns that only a table without our own header would show.
     pub fn into_left_out_warning(mut self) -> Option<Diagnostic> {
         for position in self.open_columns(|_| true) {

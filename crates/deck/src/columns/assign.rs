@@ -95,9 +95,6 @@ impl Schema for SlideSchema {
         let warning = if is_own_header {
             advice.into_left_out_warning()
         } else {
-            if let Some(warning) = advice.hiding_column_warning() {
-                reader.report(warning);
-            }
             advice.into_unused_text_warning()
         };
         if let Some(warning) = warning {

@@ -77,6 +77,22 @@ pub(crate) fn meaning_of(header: &str) -> Option<Meaning> {
     [name].into_iter().chain(without_suffix).find_map(look_up)
 }
 
+/// For a column such as `Hide?` or `Visible`, returns the answer that leaves a row out.
+pub(crate) fn hiding_answer(header: &str) -> Option<bool> {
+    const HIDING: &str = "hide hidden skip skipped draft exclude excluded omit ignore disable \
+                          disabled private secret unpublished donotshow dontshow ausblenden \
+                          ausgeblendet entwurf masquer masqué brouillon ocultar oculto borrador";
+    const SHOWING: &str = "show shown visible display include included publish published public \
+                           enable enabled sichtbar anzeigen afficher mostrar";
+    let name = simplify(header.split(':').next().unwrap_or_default());
+    let name = name
+        .trim_start_matches("is")
+        .replace("slide", "")
+        .replace("this", "");
+    let is_among = |names: &str| names.split(' ').any(|known| known == name);
+    (is_among(HIDING) || is_among(SHOWING)).then(|| is_among(HIDING))
+}
+
 /// Returns the letter or digit of a column that may be one of several choices: `B`, or `Option 2`.
 pub(crate) fn choice_label(header: &str) -> Option<char> {
     const WORDS: &str = "option opt choice answer alternative antwort choix réponse opción";

@@ -105,7 +105,7 @@ impl SlideSchema {
         schema
     }
 
-    pub(super) fn chosen_use(&self, column: &FoundColumn) -> Option<ColumnUse> {
+    pub(crate) fn chosen_use(&self, column: &FoundColumn) -> Option<ColumnUse> {
         if self.chosen.is_empty() {
             return None;
         }

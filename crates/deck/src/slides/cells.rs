@@ -66,12 +66,8 @@ impl<'t> RowCells<'t> {
     /// Parses a cell as yes or no. Returns `None` if it is empty or the table lacks the column.
     pub fn flag(self, column: SlideColumn, diagnostics: &mut Diagnostics) -> Option<bool> {
         let cell = self.non_empty(column)?;
-        let text = cell.text.trim().to_lowercase();
-        let number = parse_whole_number(cell.text);
-
-        let is_yes = number == Some(1) || YES.contains(&text.as_str());
-        let is_no = number == Some(0) || NO.contains(&text.as_str());
-        if !is_yes && !is_no {
+        let answer = parse_yes_or_no(cell.text);
+        if answer.is_none() {
             let message = format!(
                 "{} is not a valid value for `{}`",
                 quote_cell_text(cell.text),
@@ -81,8 +77,17 @@ impl<'t> RowCells<'t> {
                 Diagnostic::error(cell.span.clone(), message).help("write 0 for no or 1 for yes"),
             );
         }
-        Some(is_yes)
+        Some(answer == Some(true))
     }
+}
+
+/// Parses the ways in which people and spreadsheets write yes and no.
+pub(crate) fn parse_yes_or_no(text: &str) -> Option<bool> {
+    let word = text.trim().to_lowercase();
+    let number = parse_whole_number(text);
+    let is_yes = number == Some(1) || YES.contains(&word.as_str());
+    let is_no = number == Some(0) || NO.contains(&word.as_str());
+    (is_yes || is_no).then_some(is_yes)
 }
 
 /// Quotes the text of a cell for a message.
@@ -96,8 +101,12 @@ pub(crate) fn quote_cell_text(text: &str) -> String {
 
 /// The words for yes and for no that people and spreadsheets write, in the languages that Synod
 /// supports.
-const YES: [&str; 10] = [
+const YES: [&str; 14] = [
     "x",
+    "y",
+    "✓",
+    "✔",
+    "✅",
     "yes",
     "ja",
     "oui",
@@ -108,7 +117,7 @@ const YES: [&str; 10] = [
     "vrai",
     "verdadero",
 ];
-const NO: [&str; 7] = ["no", "nein", "non", "false", "falsch", "faux", "falso"];
+const NO: [&str; 8] = ["n", "no", "nein", "non", "false", "falsch", "faux", "falso"];
 
 #[cfg(test)]
 mod tests {

@@ -29,6 +29,7 @@
 
 mod cards;
 pub(crate) mod cells;
+mod hiding_columns;
 pub mod image_uses;
 mod page_names;
 mod raw;

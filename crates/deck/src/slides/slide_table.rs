@@ -11,6 +11,7 @@ use crate::columns::names::{Meaning, choice_label, meaning_of};
 use crate::columns::uses::{ColumnUse, SlideSchema};
 use crate::image::{find_image_file, has_image_extension};
 use crate::markdown::br_tags_to_newlines;
+use crate::slides::hiding_columns::report_hiding_columns;
 use diagnostic::{Diagnostic, Diagnostics, Source};
 use pulldown_cmark::{Event, Options, Parser, Tag};
 use std::collections::{BTreeMap, BTreeSet};
@@ -75,6 +76,8 @@ impl JoinedTable {
         } else {
             schema.assign_uses(&table.found).unwrap_or_default()
         };
+
+        report_hiding_columns(&table, &schema, &uses, &mut diagnostics);
 
         let mut joined = JoinedTable {
             parts: list_caption_parts(&table, &uses),
