@@ -61,6 +61,15 @@ fn html_keeps_its_meaning() {
             "<code>x</code></pre>",
         ),
         ("<p>a\nb</p>", "<p>a b</p>"),
+        (
+            "<meta http-equiv=content-type content='text/html; charset=utf-8'><p>a</p>",
+            "<p>a</p>",
+        ),
+        ("<p>a<!-- -->b<!-- notionvc: 1 --></p>", "<p>ab</p>"),
+        (
+            "<google-sheets-html-origin><p>a</p></google-sheets-html-origin>",
+            "caption\"><p>a</p></div>",
+        ),
         ("<ul><li>a\nb</ul>", "<li>a b</li>"),
         ("<summary>History</summary>a", "<p>History</p><p>a</p>"),
         (
@@ -293,6 +302,7 @@ fn a_style_is_judged_wherever_it_stands() {
         "<table><tr><td bgcolor=black>a<td>b</table>",
         "<table><col style='visibility:collapse'><tr><td>a<td>b</table>",
         "<p>a</p><span style='opacity:0'>b",
+        "<p>a <span class='md-spoiler-text'>b</span></p>",
         "<p>a</p><my-answer style='opacity:0'>b</my-answer>",
     ] {
         assert_is_refused("A", text);

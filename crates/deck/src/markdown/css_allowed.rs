@@ -144,6 +144,13 @@ fn judge_rule(block: &[Declaration]) -> Option<String> {
 
 /// Judges the style of an element, apart from its colours.
 fn judge_element(tag: &FoundTag, block: &[Declaration], has_text: bool) -> Option<String> {
+    // The sheet that hides a spoiler usually stays behind on its site.
+    if let Some(class) = tag.classes().find(|class| class.contains("spoiler")) {
+        return Some(format!(
+            "the class `{}`",
+            diagnostic::truncate_for_message(class)
+        ));
+    }
     let grows = tag.is_among(TABLE_ELEMENTS);
     let has_height = block
         .iter()

@@ -27,10 +27,13 @@ const REFUSED: &str = "aside audio button canvas details embed form iframe input
 const ENDED_BY_SIBLING: &str = "dd dt li p rp rt";
 /// Those whose content a browser does not show, without any style.
 const NEVER_SHOWN: &str = "datalist dialog noembed noframes noscript title";
-/// The prefixes of Office's own elements, such as `<o:p>`.
-const OFFICE_PREFIXES: [&str; 4] = ["o:", "st1:", "v:", "w:"];
+/// The prefixes of the elements of office programs, such as `<o:p>`.
+const OFFICE_PREFIXES: [&str; 5] = ["google-sheets-", "o:", "st1:", "v:", "w:"];
 /// How the comments begin that programs put around what is copied.
-const CLIPBOARD_COMMENTS: [&str; 6] = [
+const CLIPBOARD_COMMENTS: [&str; 9] = [
+    "<!---->",
+    "<!-- -->",
+    "<!-- notionvc:",
     "<!--StartFragment",
     "<!--EndFragment",
     "<!--[if ",
@@ -277,7 +280,7 @@ impl<'a> MixedText<'a> {
             .any(|start| source.starts_with(start))
             || (is_page && tag.range.start == 0 && tag.name == COMMENT)
             || (tag.name == "style" && self.content(tag).contains('{'))
-            || (tag.name == "meta" && tag.attribute("charset").is_some())
+            || (tag.name == "meta" && source.contains("charset"))
             || (tag.name == "head" && !tag.is_end && tag.partner.is_some() && is_page)
     }
 
