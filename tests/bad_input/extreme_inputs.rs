@@ -102,7 +102,11 @@ fn a_file_beyond_a_limit_is_refused_with_that_limit() {
             "10000 bytes",
         ),
         ("a.svg", svg(&links), "links to more than 1000"),
-        ("a.svg", svg(&" ".repeat(14 << 20)), "512 MB of images"),
+        (
+            "a.svg",
+            svg(&format!("<text>{}</text>", " ".repeat(14 << 20))),
+            "512 MB of images",
+        ),
     ];
     for (name, text, limit) in sample(2, cases) {
         let table = format!("title\tsubtitle\n{}", "A\t![a](a.svg)\n".repeat(40));

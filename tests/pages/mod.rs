@@ -1,5 +1,6 @@
 //! Tests the pages of a deck, apart from their pictures.
 
+mod image_metadata;
 pub mod markup;
 pub mod pasted_html;
 pub mod preview_cache;

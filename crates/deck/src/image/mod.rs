@@ -6,16 +6,18 @@
 pub(crate) mod options;
 pub mod pdf_page;
 pub mod raster_image;
+mod strip;
 mod svg_image;
 
+pub use strip::{strip_embedded_images, strip_metadata};
+
 use crate::code::highlight::escape_html;
-use crate::image::svg_image::SvgError;
+use crate::image::strip::svg::ImageError;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use diagnostic::help::Help;
 use diagnostic::suggest;
 use percent_encoding::percent_decode_str;
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 /// The file extensions of images that all browsers show, and of Mermaid's diagrams.
@@ -51,17 +53,20 @@ impl Image {
     pub fn load(name: &str, files: &BTreeMap<String, Vec<u8>>) -> Result<Image, (String, Help)> {
         let path = find_image_file(name, files)?;
         let bytes = &files[path];
-        let image =
-            detect_image_format_and_size(bytes, path, files).map_err(|error| match error {
-                SvgError::Invalid => (
-                    format!("`{name}` is not a valid image"),
-                    "open the original, and save it as PNG".into(),
-                ),
-                SvgError::TooLarge(limit) => (
-                    format!("`{name}` links to more than {limit}"),
-                    "export the drawing as PNG".into(),
-                ),
-            })?;
+        let image = prepare_image(bytes, path, files).map_err(|error| match error {
+            ImageError::Invalid => (
+                format!("`{name}` is not a valid image"),
+                "open the original, and save it as PNG".into(),
+            ),
+            ImageError::Malformed(problem) => (
+                format!("`{name}` is not a valid SVG: {problem}"),
+                "correct it, or export the drawing again".into(),
+            ),
+            ImageError::TooLarge(limit) => (
+                format!("`{name}` links to more than {limit}"),
+                "export the drawing as PNG".into(),
+            ),
+        })?;
 
         let mut warnings = image.collect_warnings(name);
         if is_full_path(&path_in_deck(name)) {
@@ -221,11 +226,11 @@ pub fn has_image_extension(path: &str) -> bool {
 const SVG_SUBTYPE: &str = "svg+xml";
 
 /// An image with its format and size.
-struct SizedImage<'a> {
+struct SizedImage {
     /// The subtype of its media type.
     media_subtype: &'static str,
     /// The image itself.
-    bytes: Cow<'a, [u8]>,
+    bytes: Vec<u8>,
     /// Its size in pixels.
     width: usize,
     height: usize,
@@ -233,7 +238,7 @@ struct SizedImage<'a> {
     missing_images: Vec<String>,
 }
 
-impl SizedImage<'_> {
+impl SizedImage {
     /// Returns the warnings about the image `name`, each with a hint.
     fn collect_warnings(&self, name: &str) -> Vec<(String, &'static str)> {
         let mut warnings = Vec::new();
@@ -267,29 +272,30 @@ impl SizedImage<'_> {
     }
 }
 
-/// Detects the format and size of an image from its contents.
-fn detect_image_format_and_size<'a>(
-    bytes: &'a [u8],
+/// Turns a file into the image that is published, and detects its format and size. Every image of
+/// every output passes through here.
+fn prepare_image(
+    bytes: &[u8],
     path: &str,
     files: &BTreeMap<String, Vec<u8>>,
-) -> Result<SizedImage<'a>, SvgError> {
+) -> Result<SizedImage, ImageError> {
     if imagesize::image_type(bytes).is_ok() {
-        let header = raster_image::detect_format_and_size(bytes).ok_or(SvgError::Invalid)?;
+        let header = raster_image::detect_format_and_size(bytes).ok_or(ImageError::Invalid)?;
         return Ok(SizedImage {
             media_subtype: header.media_subtype,
-            bytes: bytes.into(),
+            bytes: strip_metadata(bytes).ok_or(ImageError::Invalid)?,
             width: header.width,
             height: header.height,
             missing_images: Vec::new(),
         });
     }
 
-    let text = std::str::from_utf8(bytes).map_err(|_| SvgError::Invalid)?;
+    let text = std::str::from_utf8(bytes).map_err(|_| ImageError::Invalid)?;
     let drawing = svg_image::load_svg_embedding_images(text, path, files)?;
     let (width, height) = drawing.size;
     Ok(SizedImage {
         media_subtype: SVG_SUBTYPE,
-        bytes: drawing.text.into_bytes().into(),
+        bytes: drawing.text.into_bytes(),
         width: width.ceil() as usize,
         height: height.ceil() as usize,
         missing_images: drawing.missing_images,

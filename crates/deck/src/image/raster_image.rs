@@ -1,5 +1,6 @@
 //! Detects the format and size of raster images, and encodes them as `data:` URLs.
 
+use crate::image::strip_metadata;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use imagesize::{Compression, ImageType};
@@ -20,10 +21,11 @@ pub fn normalize_to_nfc(name: &str) -> String {
     name.nfc().collect()
 }
 
-/// Encodes a raster image as a `data:` URL. Returns `None` if the format is not supported.
+/// Encodes a raster image as a `data:` URL, without its metadata. Returns `None` if the format is
+/// not supported.
 pub(crate) fn to_data_url(image_bytes: &[u8]) -> Option<String> {
     let subtype = detect_format_and_size(image_bytes)?.media_subtype;
-    let data = BASE64_STANDARD.encode(image_bytes);
+    let data = BASE64_STANDARD.encode(strip_metadata(image_bytes)?);
     Some(format!("data:image/{subtype};base64,{data}"))
 }
 

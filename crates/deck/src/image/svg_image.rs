@@ -1,15 +1,13 @@
 //! Makes an author's SVG self-contained by embedding the raster images that it links to, because
 //! browsers load no resources for an SVG in an `<img>`.
 
-use crate::image::{pdf_page, raster_image};
+use crate::image::raster_image;
+use crate::image::strip::{self, svg::ImageError};
 use percent_encoding::percent_decode_str;
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use svg::node::Attributes;
 use svg::parser::{Event, Parser};
 
-/// The namespace of SVG.
-const SVG_NAMESPACE: &str = "http://www.w3.org/2000/svg";
 /// The size that browsers give to an SVG that does not declare one.
 const DEFAULT_SIZE: (f64, f64) = (300.0, 150.0);
 /// A declared width or height of this many pixels or more is ignored.
@@ -19,15 +17,6 @@ const LENGTH_PIXELS_MAX: f64 = 1e6;
 const LINKS_MAX: usize = 1_000;
 /// The maximum size of the images that are embedded in one SVG, in bytes. Every link counts.
 const LINKED_BYTES_MAX: usize = 64 << 20;
-
-/// Why a file cannot be shown as an SVG.
-#[derive(Debug)]
-pub(crate) enum SvgError {
-    /// It is something else.
-    Invalid,
-    /// It links to more than this.
-    TooLarge(String),
-}
 
 /// A self-contained SVG.
 pub(crate) struct SvgImage {
@@ -39,126 +28,44 @@ pub(crate) struct SvgImage {
     pub missing_images: Vec<String>,
 }
 
-/// Parses the SVG at `path`, and embeds its linked images.
+/// Strips the SVG at `path`, and embeds the linked images that it shows.
 pub(crate) fn load_svg_embedding_images(
     text: &str,
     path: &str,
     files: &BTreeMap<String, Vec<u8>>,
-) -> Result<SvgImage, SvgError> {
-    // A byte order mark is not part of the XML.
-    let text = text.trim_start_matches('\u{FEFF}');
-    let mut tags = Parser::new(text).filter_map(|event| match event {
-        Event::Tag(name, _, attributes) => Some(Some((name, attributes))),
-        Event::Error(_) => Some(None),
-        _ => None,
-    });
-    // The first tag is the root. A syntax error before it means that this is no SVG.
-    let (name, attributes) = tags.next().flatten().ok_or(SvgError::Invalid)?;
-    if !is_svg_root(name, &attributes) {
-        return Err(SvgError::Invalid);
-    }
-
-    let mut drawing = SvgImage {
-        // Git may check an SVG out with CRLF on Windows. The page must be the same everywhere.
-        text: keep_light_colours(&text.replace("\r\n", "\n")),
-        size: svg_dimensions(&attributes),
-        missing_images: vec![],
-    };
-
-    // An imported page links to nothing, and parsing its thousands of glyphs would slow each build.
-    if pdf_page::split_page(text.as_bytes()).is_none() && text.contains("href") {
-        drawing.embed_images(&list_linked_images(tags.flatten()), path, files)?;
-    }
-    Ok(drawing)
-}
-
-/// Whether a tag is `svg` in the namespace of SVG.
-fn is_svg_root(tag: &str, attributes: &Attributes) -> bool {
-    // The names may have a prefix: `<svg:svg xmlns:svg="…">`.
-    let (prefix, name) = tag.rsplit_once(':').unwrap_or(("", tag));
-    let key = if prefix.is_empty() {
-        "xmlns"
-    } else {
-        &format!("xmlns:{prefix}")
-    };
-    let Some(namespace) = attributes.get(key) else {
-        return false;
-    };
-
-    // Some programs write the namespace as an entity: `&ns_svg;`.
-    name == "svg" && (**namespace == *SVG_NAMESPACE || namespace.starts_with('&'))
-}
-
-/// Returns the URLs of the images that have to be loaded, but at most one more than the limit.
-fn list_linked_images<'t>(tags: impl Iterator<Item = (&'t str, Attributes)>) -> BTreeSet<String> {
+) -> Result<SvgImage, ImageError> {
     let mut urls = BTreeSet::new();
-    let is_image = |name: &str| matches!(name.rsplit(':').next(), Some("image" | "feImage"));
-    for (_, attributes) in tags.filter(|(name, _)| is_image(name)) {
-        let url = ["href", "xlink:href"]
-            .iter()
-            .find_map(|name| attributes.get(*name));
-        // References within the file and images that are already embedded need no loading.
-        if let Some(url) = url
-            && !url.starts_with('#')
-            && !url.starts_with("data:")
-        {
-            urls.insert(url.to_string());
+    let mut missing_images = BTreeSet::new();
+    let mut n_bytes = 0;
+    let mut embed = |url: &str| {
+        urls.insert(url.to_string());
+        if urls.len() > LINKS_MAX || n_bytes > LINKED_BYTES_MAX {
+            return String::new();
         }
-        if urls.len() > LINKS_MAX {
-            break;
-        }
+        let bytes = find_linked_image(url, path, files).unwrap_or_default();
+        n_bytes += bytes.len();
+        raster_image::to_data_url(bytes).unwrap_or_else(|| {
+            missing_images.insert(url.to_string());
+            strip::file_name(url).to_string()
+        })
+    };
+    let text = strip::svg::strip(&keep_light_colours(text), 0, &mut embed)?;
+    if urls.len() > LINKS_MAX {
+        return Err(ImageError::TooLarge(format!("{LINKS_MAX} images")));
     }
-    urls
-}
-
-impl SvgImage {
-    /// Replaces the URLs with the images themselves, and lists those that are missing.
-    fn embed_images(
-        &mut self,
-        urls: &BTreeSet<String>,
-        path: &str,
-        files: &BTreeMap<String, Vec<u8>>,
-    ) -> Result<(), SvgError> {
-        if urls.len() > LINKS_MAX {
-            return Err(SvgError::TooLarge(format!("{LINKS_MAX} images")));
-        }
-
-        let mut linked = BTreeMap::new();
-        for url in urls {
-            if let Some(bytes) = find_linked_image(url, path, files)
-                && raster_image::detect_format_and_size(bytes).is_some()
-            {
-                linked.insert(url.as_str(), bytes);
-            } else {
-                self.missing_images.push(url.clone());
-            }
-        }
-        if linked.is_empty() {
-            return Ok(());
-        }
-
-        // The parser gives no positions, so we replace whole quoted values.
-        let mut n_bytes = 0;
-        for quote in ["\"", "'"] {
-            let mut parts: Vec<Cow<'_, str>> = Vec::new();
-            for part in self.text.split(quote) {
-                let Some(bytes) = linked.get(part) else {
-                    parts.push(part.into());
-                    continue;
-                };
-
-                n_bytes += bytes.len();
-                if n_bytes > LINKED_BYTES_MAX {
-                    let megabytes = LINKED_BYTES_MAX >> 20;
-                    return Err(SvgError::TooLarge(format!("{megabytes} MB of images")));
-                }
-                let data_url = raster_image::to_data_url(bytes);
-                parts.push(data_url.map_or(part.into(), Cow::Owned));
-            }
-            self.text = parts.join(quote);
-        }
-        Ok(())
+    if n_bytes > LINKED_BYTES_MAX {
+        let megabytes = LINKED_BYTES_MAX >> 20;
+        return Err(ImageError::TooLarge(format!("{megabytes} MB of images")));
     }
+
+    let Some(Event::Tag(_, _, root_attributes)) = Parser::new(&text).next() else {
+        return Err(ImageError::Invalid);
+    };
+    Ok(SvgImage {
+        size: svg_dimensions(&root_attributes),
+        text,
+        missing_images: missing_images.into_iter().collect(),
+    })
 }
 
 /// Keeps a drawing from switching to white lines in dark mode, as those of draw.io do. Slides show
@@ -244,8 +151,10 @@ fn is_plausible_pixel_length(length: f64) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{SVG_NAMESPACE, load_svg_embedding_images};
+    use super::load_svg_embedding_images;
     use std::collections::BTreeMap;
+
+    const SVG_NAMESPACE: &str = "http://www.w3.org/2000/svg";
 
     #[test]
     fn an_svg_has_its_size_however_it_is_written() {
@@ -259,7 +168,10 @@ mod tests {
                 Some((4.0, 3.0)),
             ),
             (
-                "<svg xmlns=\"&ns;\" viewBox=\"0,0,4,3\"/>".to_string(),
+                format!(
+                    "\u{FEFF}<!DOCTYPE svg [<!ENTITY ns '{SVG_NAMESPACE}'>]>\
+                     <svg xmlns='&ns;' viewBox='0,0,4,3'/>"
+                ),
                 Some((4.0, 3.0)),
             ),
             (
@@ -296,8 +208,10 @@ mod tests {
             ("https://example.org/a.gif", false),
             ("data:image/gif;base64,", true),
         ] {
-            let text =
-                format!("<svg xmlns='{SVG_NAMESPACE}'><image xlink:href=\"{address}\"/></svg>");
+            let text = format!(
+                "<svg xmlns='{SVG_NAMESPACE}' xmlns:xlink='http://www.w3.org/1999/xlink'>\
+                 <image xlink:href=\"{address}\"/></svg>"
+            );
             let drawing =
                 load_svg_embedding_images(&text, "pictures/a.svg", &files).expect("it is one");
             assert_eq!(drawing.missing_images.is_empty(), is_there, "{address}");

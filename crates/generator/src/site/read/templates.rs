@@ -3,6 +3,7 @@
 use crate::page::templates::built_in::TemplateFiles;
 use crate::page::templates::{built_in, deprecations};
 use crate::site::inputs::Folder;
+use deck::image::strip_embedded_images;
 use diagnostic::{Diagnostic, Diagnostics, Source, suggest};
 use std::sync::Arc;
 
@@ -34,7 +35,8 @@ pub fn merge_with_built_in_templates(
             .is_none_or(|ours| !deprecations::is_unchanged_copy(path, &ours.text, &source.text))
         {
             // An unchanged copy keeps counting as built in.
-            files.insert(path.clone(), source);
+            let text = strip_embedded_images(&source.text);
+            files.insert(path.clone(), Source::new(source.path.clone(), text));
         }
     }
     files
