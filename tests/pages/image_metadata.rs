@@ -32,7 +32,9 @@ fn make_deck(is_secret: bool) -> Inputs {
         ("b.svg".into(), drawing.into()),
     ]);
     let css = format!("body {{ background: url({url}) }}");
-    deck.templates.files.insert("extra.css".into(), css.into());
+    deck.templates
+        .files
+        .insert("style/extra.css".into(), css.into());
     deck
 }
 

@@ -158,21 +158,23 @@ impl Writer<'_, '_> {
             }
         }
         if !is_shown {
-            self.write_attribute("style", "display:none");
-        }
-        if !is_shown || !element.has_children() {
-            self.output += "/>";
+            self.output += " style=\"display:none\"/>";
             return;
         }
 
         self.output.push('>');
+        let start = self.output.len();
         if name == "style" {
             let css = self.strip_css(&own_text(element));
             self.write_text(&css);
         } else {
             self.write_children(element, namespace);
         }
-        self.output.extend(["</", name, ">"]);
+        if self.output.len() == start {
+            self.output.insert(start - 1, '/');
+        } else {
+            self.output.extend(["</", name, ">"]);
+        }
     }
 
     fn write_children(&mut self, parent: Node<'_, '_>, namespace: &str) {
