@@ -26,7 +26,10 @@ fn make_deck(is_secret: bool) -> Inputs {
 
     let mut deck = make_inputs(table.as_bytes(), "");
     deck.content.files.extend([
-        ("deck.toml".into(), "title = 'A'\nlogo = 'a.gif'".into()),
+        (
+            "deck.toml".into(),
+            "title = 'A'\nlogo = 'a.gif'\ntheme = 'mine'".into(),
+        ),
         ("a.gif".into(), photo.clone()),
         ("answer.gif".into(), photo),
         ("b.svg".into(), drawing.into()),
@@ -34,7 +37,7 @@ fn make_deck(is_secret: bool) -> Inputs {
     let css = format!("body {{ background: url({url}) }}");
     deck.templates
         .files
-        .insert("style/extra.css".into(), css.into());
+        .insert("theme/mine.css".into(), css.into());
     deck
 }
 
