@@ -1062,13 +1062,207 @@ fn styles_with_a_meaning_arrive_or_are_reported() {
 }
 
 #[test]
-fn an_extension_or_a_style_sheet_is_read_or_reported() {
+fn the_styles_and_settings_of_an_extension_are_read() {
     let deck = "---\ntitle: Public\nformat: uni-revealjs\n---\n## A\n\n[SECRET]{.key}";
     check_private("a.qmd", deck);
     assert!(table("a.qmd", deck).contains("The Chair"));
-    assert!(report("a.qmd", &deck.replace("uni", "x")).contains("the extension `x` is not read"));
-    let deck = xaringan("A").replace("my.css", "x.css");
-    assert!(report("a.Rmd", &deck).contains("`x.css` cannot be read"));
+}
+
+/// Decks that refer to the style sheet `SHEET` in every way, each with the name of its file.
+fn decks_with_a_style_sheet() -> Vec<(&'static str, String)> {
+    let text = "# Public\n\n<span class=gone>SECRET</span>";
+    let deck =
+        |name, matter: &str, html: &str| (name, format!("---\n{matter}\n---\n{text}\n\n{html}"));
+    let page = |head: &str| {
+        (
+            "a.html",
+            format!("{head}<section>Public <i class=gone>SECRET</i></section>"),
+        )
+    };
+    vec![
+        deck("a.qmd", "css: SHEET", ""),
+        deck(
+            "a.qmd",
+            "format:\n  revealjs:\n    theme: [dark, SHEET]",
+            "",
+        ),
+        deck(
+            "a.qmd",
+            "include-in-header:\n  text: <link rel=stylesheet href='SHEET'>",
+            "",
+        ),
+        deck(
+            "a.qmd",
+            "title: A",
+            "```{=html}\n<link rel=stylesheet href='SHEET'>\n```",
+        ),
+        deck(
+            "a.Rmd",
+            "output:\n  xaringan::moon_reader:\n    css: [default, SHEET]",
+            "",
+        ),
+        deck("a.md", "marp: true\ntheme: SHEET", ""),
+        deck("a.md", "marp: true\nstyle: |\n  @import 'SHEET';", ""),
+        deck(
+            "a.md",
+            "marp: true",
+            "<style scoped>@import url(SHEET);</style>",
+        ),
+        deck("a.md", "theme: seriph", "<style>@use 'SHEET' as *;</style>"),
+        page("<LINK rel=stylesheet href='SHEET?v=2'>"),
+        page("<style>@import 'fonts.css', 'SHEET';</style>"),
+    ]
+}
+
+#[test]
+fn a_style_sheet_that_cannot_be_read_is_an_error() {
+    for (name, deck) in decks_with_a_style_sheet() {
+        check_private(name, &deck.replace("SHEET", "my.css"));
+        for sheet in [
+            "x.css",
+            "css/x.scss",
+            "/x.css",
+            ".hidden/x.css",
+            "https://example.org/x",
+        ] {
+            let deck = deck.replace("SHEET", sheet);
+            let error = try_import(name, &deck).err().unwrap_or_default();
+            assert!(
+                error.contains(sheet) && error.contains("save a copy"),
+                "{deck}: {error}"
+            );
+        }
+    }
+    for (name, matter, cause) in [
+        ("a.qmd", "format: x-revealjs", "the extension `x`"),
+        ("a.qmd", "css: [x.css, y.css]", "`x.css`, `y.css`"),
+        ("a.qmd", "include-in-header: x.html", "`x.html`"),
+        ("a.md", "marp: true\ntheme: x", "the theme `x`"),
+    ] {
+        let error = try_import(name, &format!("---\n{matter}\n---\n# A")).err();
+        assert!(error.is_some_and(|error| error.contains(cause)), "{matter}");
+    }
+}
+
+#[test]
+fn a_style_sheet_beyond_a_limit_is_an_error() {
+    let read = |path: &str| match path {
+        "long.css" => Some(vec![b' '; 5 << 20]),
+        _ if path.ends_with(".css") => Some(format!("@import 'x{path}';").into_bytes()),
+        _ => None,
+    };
+    for (sheet, cause) in [("long.css", "`long.css`"), ("a.css", "can import 20")] {
+        let deck = format!("---\ncss: {sheet}\n---\n# A");
+        let error = import_markdown("a.qmd", deck.as_bytes(), &read).err();
+        assert!(error.is_some_and(|error| error.contains(cause)), "{sheet}");
+    }
+}
+
+#[test]
+fn fonts_and_the_sheets_of_a_program_need_not_be_read() {
+    for html in [
+        "<link rel=stylesheet href=dist/reveal.css><link rel=stylesheet href=dist/theme/sky.css>",
+        "<link rel=stylesheet href=plugin/highlight/monokai.css>",
+        "<link rel=stylesheet href='https://cdn.example/katex@0.16/dist/katex.min.css'>",
+        "<style>@import url(https://fonts.googleapis.com/css2?family=Lato:wght@400;700);</style>",
+        "<style>@import 'default'; @use 'sass:math'; /* @import 'x.css'; */</style>",
+        "<!-- <link rel=stylesheet href=x.css> --><link rel=icon href=//example.org/x>",
+        "<link rel=stylesheet media=print href=x.css>",
+    ] {
+        assert!(table("a.html", &format!("{html}<section>Public</section>")).contains("Public"));
+    }
+    for (name, matter) in [
+        ("a.md", "marp: true\ntheme: gaia"),
+        (
+            "a.qmd",
+            "format:\n  html:\n    css: x.css\n  revealjs:\n    theme: moon",
+        ),
+        (
+            "a.Rmd",
+            "output:\n  xaringan::moon_reader:\n    css: [rutgers, xaringan-themer.css]",
+        ),
+    ] {
+        assert!(table(name, &format!("---\n{matter}\n---\n# Public")).contains("Public"));
+    }
+}
+
+#[test]
+fn style_sheets_are_found_where_their_programs_look() {
+    let rule = ".gone { display: none }";
+    let theme = format!("/* @theme uni */ {rule}");
+    for (name, matter, files) in [
+        (
+            "a.qmd",
+            "theme: a.scss",
+            [("a.scss", "@import 'b';"), ("_b.scss", rule)],
+        ),
+        (
+            "a.qmd",
+            "title: A",
+            [("../_quarto.yml", "css: /b.css"), ("../b.css", rule)],
+        ),
+        (
+            "a.Rmd",
+            "title: A",
+            [
+                ("_output.yml", "xaringan::moon_reader:\n  css: b.css"),
+                ("b.css", rule),
+            ],
+        ),
+        (
+            "a.md",
+            "marp: true\ntheme: uni",
+            [("theme.css", ""), ("../themes/theme.css", &theme)],
+        ),
+        (
+            "a.md",
+            "theme: seriph",
+            [
+                ("styles/index.ts", "import './b.css'"),
+                ("styles/./b.css", rule),
+            ],
+        ),
+    ] {
+        let read = |path: &str| Some(BTreeMap::from(files).get(path)?.as_bytes().to_vec());
+        let text = format!("---\n{matter}\n---\n# Public\n\n<span class=gone>SECRET</span>");
+        let deck = import_markdown(name, text.as_bytes(), &read).expect(matter);
+        assert!(!build(&deck).0.contains("SECRET"), "{matter}");
+    }
+}
+
+#[test]
+fn an_extension_is_found_in_the_folder_of_its_owner() {
+    let folder = TempDir::new().expect("a folder can be made");
+    let extension = folder.path().join("_extensions/chair/uni");
+    fs::create_dir_all(&extension).expect("it can be made");
+    fs::write(extension.join("_extension.yml"), "title: Uni").expect("it can be written");
+    fs::write(
+        folder.path().join("a.qmd"),
+        "---\nformat: uni-revealjs\n---\n# A",
+    )
+    .expect("written");
+    let output = run_synod(folder.path(), &["import", "a.qmd"]);
+    assert!(output.status.success(), "{:?}", stdout_and_stderr(&output));
+}
+
+#[test]
+fn a_missing_file_is_named_without_its_folders() {
+    for text in [
+        "<video src='/home/SECRET/clip.mp4'></video>",
+        "<audio><source src='C:\\Users\\SECRET\\clip.mp3'></audio>",
+        "<iframe src='file:///home/SECRET/clip.html'></iframe>",
+        "<img src='C:\\Users\\SECRET\\clip.png'>",
+        "![](C:%5CUsers%5CSECRET%5Cclip.png)",
+        "{{< video /home/SECRET/clip.mp4 >}}",
+        "![[/home/SECRET/clip.mp4]]",
+        "```{mermaid}\n%%| file: /home/SECRET/clip.mmd\n```",
+    ] {
+        let table = table("a.qmd", &format!("## A\n\n{text}"));
+        assert!(
+            table.contains("lip") && !table.contains("SECRET"),
+            "{table}"
+        );
+    }
 }
 
 #[test]
@@ -1294,7 +1488,11 @@ fn the_command_finds_an_image_whose_name_differs_in_case() {
 fn a_figure_of_knitr_has_its_folder_description_and_caption() {
     let cell =
         "```{r fig.alt=\"A map\", fig.cap=\"Here\"}\nknitr::include_graphics(\"img/map.svg\")\n```";
-    let read = |path: &str| (path == "img/map.svg").then(|| SVG.into());
+    let read = |path: &str| match path {
+        "img/map.svg" => Some(SVG.into()),
+        "my.css" => Some(Vec::new()),
+        _ => None,
+    };
     let text = xaringan(&format!("{cell}\n\n---\n\n![Again](<img/map.svg>)"));
     let deck = import_markdown("a.Rmd", text.as_bytes(), &read).expect("it is a deck");
     let table = String::from_utf8_lossy(&deck.files["slides.tsv"]);

@@ -82,7 +82,8 @@ pub struct Deck {
 ///
 /// # Errors
 ///
-/// If it has too many slides, or includes too much. The message follows its name.
+/// If it has too many slides, includes too much, or has a style sheet that cannot be read. The
+/// message follows its name.
 pub fn convert_deck(name: &str, text: &str, host: &mut dyn Host) -> Result<Deck, String> {
     let mut source = read_within_limits(name, text, host)?;
     let deck = convert_source(name, &source, host);
@@ -114,6 +115,16 @@ fn read_within_limits(name: &str, text: &str, host: &dyn Host) -> Result<SourceD
     host.check_limits()?;
     if source.slides.len() > SLIDES_MAX {
         return Err(too_many_slides());
+    }
+    if !source.unread_sheets.is_empty() {
+        let sheets = Vec::from_iter(source.unread_sheets).join(", ");
+        return Err(format!(
+            "has styles that cannot be read, and that may hide text such as a solution: {}; save a \
+             copy of each beside the deck, as CSS of at most {} MB, and refer to that copy. If one \
+             hides nothing, remove the reference to it instead",
+            sheets.replace(char::is_control, " "),
+            host::TEXT_BYTES_MAX >> 20
+        ));
     }
     if css::StyleSheet::parse(&source.css).count_competing_rules() > COMPETING_RULES_MAX {
         return Err(format!(

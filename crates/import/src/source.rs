@@ -4,6 +4,7 @@ use crate::dom::is_one_of;
 use crate::host::count_text_bytes;
 use crate::text::{encode_attribute, excerpt, up_to};
 use crate::yaml::Yaml;
+use std::collections::BTreeSet;
 
 /// The functions of CSS that make a colour.
 const COLOUR_FUNCTIONS: &str = "rgb rgba hsl hsla hwb lab lch oklab oklch color color-mix";
@@ -60,6 +61,8 @@ pub struct SourceDeck {
     pub logo: String,
     /// Its own style sheets.
     pub css: String,
+    /// The style sheets that cannot be read, as they are named in the error.
+    pub unread_sheets: BTreeSet<String>,
     /// The text with its definitions of links.
     pub link_source: String,
     /// Whether the end of a line is a line break on the slide.

@@ -89,6 +89,12 @@ pub fn after_last(text: &str, separator: char) -> &str {
     text.rsplit(separator).next().unwrap_or_default()
 }
 
+/// Returns the last part of a path on any system. Its folders may tell the author's name.
+pub fn file_name(path: &str) -> &str {
+    let mut parts = path.rsplit(['/', '\\']);
+    parts.find(|part| !part.is_empty()).unwrap_or_default()
+}
+
 /// Whether a text begins with one of these prefixes.
 pub fn starts_with_any(text: &str, prefixes: &[&str]) -> bool {
     prefixes.iter().any(|prefix| text.starts_with(prefix))

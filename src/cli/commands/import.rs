@@ -155,8 +155,19 @@ fn find_ignoring_case(folder: &Path, path: &str) -> Option<PathBuf> {
             }
             let entries = folder.read_dir().ok()?.flatten();
             let matching = entries.filter(|it| it.file_name().eq_ignore_ascii_case(name));
-            matching.map(|it| it.path()).min()
+            let found = matching.map(|it| it.path()).min();
+            found.or_else(|| find_extension_of_any_owner(&folder, name))
         })
+}
+
+/// Quarto installs an extension from GitHub as `_extensions/OWNER/NAME`, but decks only say `NAME`.
+fn find_extension_of_any_owner(folder: &Path, name: &str) -> Option<PathBuf> {
+    if !folder.ends_with("_extensions") {
+        return None;
+    }
+    let owners = folder.read_dir().ok()?.flatten();
+    let paths = owners.map(|owner| owner.path().join(name));
+    paths.filter(|path| path.is_dir()).min()
 }
 
 fn print_next_step(options: &Options, report: &str, dir: &Path) -> Result<(), Failure> {

@@ -9,7 +9,9 @@ use crate::host::read_text;
 use crate::results::{find_statements_with_results, is_timer};
 use crate::source::Dialect;
 use crate::style::BoxKind;
-use crate::text::{after_last, delimited, encode_attribute, excerpt, single_spaced, strip_around};
+use crate::text::{
+    after_last, delimited, encode_attribute, excerpt, file_name, single_spaced, strip_around,
+};
 use crate::yaml::Yaml;
 
 const DIAGRAM_LANGUAGES: &str = "d2 dot graphviz mermaid plantuml puml tikz";
@@ -188,7 +190,7 @@ impl Converter<'_> {
                 "the diagram `{}` cannot be read; paste its code, or add it as an SVG",
                 excerpt(path)
             ));
-            return vec![placeholder("Diagram", path)];
+            return vec![placeholder("Diagram", file_name(path))];
         };
         self.convert_diagram(language, code.trim_end().to_string(), context)
     }

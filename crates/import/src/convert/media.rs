@@ -8,7 +8,7 @@ use crate::css::{self, Dimension, Length};
 use crate::dom::Element;
 use crate::host::CopiedImage;
 use crate::style::TextStyle;
-use crate::text::{after_last, contains_any, excerpt, non_empty};
+use crate::text::{contains_any, excerpt, file_name, non_empty};
 use percent_encoding::percent_decode_str;
 
 /// An image stays inside its line up to this height, and below this width.
@@ -137,7 +137,8 @@ impl Converter<'_> {
             return Inline::Link(target, vec![Inline::Text(words)]);
         }
         self.record_loss(format!("the {noun} `{}` is left out", excerpt(&url)));
-        placeholder(label, &excerpt(&url))
+        let path = percent_decode_str(&url).decode_utf8_lossy();
+        placeholder(label, &excerpt(file_name(&path)))
     }
 
     /// Returns the width that gives an image the width or the height that its author asked for.
@@ -254,8 +255,9 @@ fn placeholder(label: &str, detail: &str) -> Inline {
 
 /// Makes a description of a file name: `two-phase_commit.png` shows "Two phase commit".
 fn describe_by_name(url: &str) -> String {
-    let name = percent_decode_str(after_last(url, '/')).decode_utf8_lossy();
-    let stem = name.rsplit_once('.').map_or(&*name, |(stem, _)| stem);
+    let path = percent_decode_str(url).decode_utf8_lossy();
+    let name = file_name(&path);
+    let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
     let words = excerpt(&stem.replace(|ch: char| !ch.is_alphanumeric(), " "));
 
     let mut chars = words.chars();

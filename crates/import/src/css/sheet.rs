@@ -1,6 +1,7 @@
 //! Parses CSS and the plain parts of SCSS, and finds the declarations that apply to an element.
 
 use crate::css::selector::{Identity, Selector};
+use crate::dom::is_one_of;
 use crate::text::strip_around;
 use cssparser::{ParseError, Parser, Token};
 use std::collections::BTreeMap;
@@ -138,7 +139,7 @@ pub fn parse_declarations(css: &str) -> Vec<Declaration> {
 pub fn find_imports(css: &str) -> Vec<String> {
     split_statements(&remove_line_comments(css))
         .iter()
-        .filter_map(|statement| parse_import(&statement.text))
+        .flat_map(|statement| parse_import(&statement.text))
         .map(String::from)
         .collect()
 }
@@ -196,13 +197,30 @@ fn parse_declaration(text: &str) -> Option<Declaration> {
     })
 }
 
-/// Returns the path in `@import "a.css"` or `@import url(a.css)`.
-fn parse_import(text: &str) -> Option<&str> {
-    let target = text.strip_prefix("@import")?.trim();
+/// Returns the paths in `@import url(a.css)`, `@import "a", "b"`, `@use "a"` and the like.
+fn parse_import(text: &str) -> Vec<&str> {
+    let (keyword, target) = text.split_at(text.find([' ', '\t', '\n', '"', '\'']).unwrap_or(0));
+    let (keyword, target) = (keyword.to_lowercase(), target.trim());
+    if !is_one_of(&keyword, "@import @import-theme @use @forward") || target.ends_with(" print") {
+        return Vec::new();
+    }
+    if !target.contains(['"', '\'']) {
+        return target
+            .split(['(', ')'])
+            .skip(1)
+            .take(1)
+            .map(str::trim)
+            .collect();
+    }
+
+    // The strings after the first one of `@use` are settings.
+    let n_paths = if keyword == "@import" { usize::MAX } else { 1 };
     target
-        .trim_start_matches("url(")
-        .split(['"', '\'', ')'])
-        .find(|part| !part.is_empty())
+        .split(['"', '\''])
+        .skip(1)
+        .step_by(2)
+        .take(n_paths)
+        .collect()
 }
 
 /// Consumes the block that has just been opened, and returns the text inside it.

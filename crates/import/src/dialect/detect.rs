@@ -115,7 +115,7 @@ fn has_typical_settings(dialect: Dialect, matter: &Yaml, host: &dyn Host) -> boo
         Dialect::Marp => has_any("paginate headingDivider size style backgroundColor"),
         Dialect::Reveal => {
             has_any("revealOptions separator verticalSeparator slideOptions")
-                || reveal::read_settings(host).is_object()
+                || reveal::read_settings(host).0.is_object()
         }
     }
 }

@@ -1,7 +1,9 @@
 //! Splits a deck of Marp at its rules and headings, and sorts its comments into directives and
 //! notes.
 
+use crate::dialect::styles;
 use crate::dom::is_one_of;
+use crate::host::Host;
 use crate::source::{BackgroundLayout, SourceDeck, SourceSlide};
 use crate::text::{self, blank_comments, delimited, excerpt, remove_comments, rewrite};
 use crate::yaml::{Yaml, is_mapping, split_key};
@@ -26,7 +28,7 @@ const WRAPPED_LINES_MIN: usize = 3;
 const WRAPPED_PERCENT_MIN: usize = 75;
 
 /// Adds the slides and settings of `text` to `deck`.
-pub fn read(text: &str, deck: &mut SourceDeck) {
+pub fn read(text: &str, host: &dyn Host, deck: &mut SourceDeck) {
     let (matter, body) = Yaml::split_front_matter(text);
     let (blanked, comments) = blank_comments(body);
 
@@ -41,7 +43,8 @@ pub fn read(text: &str, deck: &mut SourceDeck) {
     deck.author = settings.get("author").to_string();
     deck.language = settings.get("lang").to_string();
     deck.description = settings.get("description").to_string();
-    deck.css.extend(["\n", settings.get("style")]);
+    styles::add_marp_theme(settings.get("theme"), host, deck);
+    styles::add_css(settings.get("style"), host, deck);
     deck.keeps_line_breaks = !is_wrapped(&blanked);
 
     // The first header and the first footer become the footer of all slides.

@@ -14,11 +14,13 @@ mod quarto_project;
 mod remark;
 mod remark_markup;
 mod reveal;
+mod sheet_files;
 mod slidev;
 mod splitter;
 mod styles;
 
 use crate::cells;
+use crate::dialect::sheet_files::SheetReader;
 use crate::dom::is_one_of;
 use crate::host::Host;
 use crate::source::{Dialect, SourceDeck, SourceSlide};
@@ -49,7 +51,7 @@ pub fn read_deck(name: &str, text: &str, host: &dyn Host) -> SourceDeck {
     styles::read_deck_styles(text, is_page, host, &mut deck);
 
     match dialect {
-        Dialect::Marp => marp::read(text, &mut deck),
+        Dialect::Marp => marp::read(text, host, &mut deck),
         Dialect::Slidev => slidev::read(text, host, &mut deck),
         Dialect::Quarto => quarto::read(text, host, &mut deck),
         Dialect::Remark if is_page => remark::read_page(text, host, &mut deck),
@@ -70,7 +72,9 @@ pub fn read_deck(name: &str, text: &str, host: &dyn Host) -> SourceDeck {
         hide_foreign_notes(slide);
         slide.text = obsidian::convert_embeds(&slide.text);
         slide.notes = obsidian::convert_embeds(&slide.notes);
-        slide.css = styles::find_written_styles(&slide.text, dialect, styles::Scope::Slide);
+        let css = styles::find_written_styles(&slide.text, dialect, styles::Scope::Slide);
+        let unread = &mut deck.unread_sheets;
+        slide.css = SheetReader { host, unread }.expand(&css);
         slide.clear_if_too_long();
     }
     footnotes::move_to_their_slides(&mut deck.slides);

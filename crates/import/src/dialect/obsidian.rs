@@ -1,6 +1,6 @@
 //! Converts the embeds of Obsidian, in which decks for any of the programs may be written.
 
-use crate::text::{delimited, encode_attribute, excerpt, loss_tag, rewrite, up_to};
+use crate::text::{delimited, encode_attribute, excerpt, file_name, loss_tag, rewrite, up_to};
 
 /// The extensions of the files that `![[…]]` shows as an image.
 const IMAGE_EXTENSIONS: [&str; 8] = ["avif", "bmp", "gif", "jpeg", "jpg", "png", "svg", "webp"];
@@ -30,7 +30,7 @@ fn convert_embed(inner: &str) -> String {
     let extension = path.rsplit('.').next().unwrap_or_default().to_lowercase();
     if !IMAGE_EXTENSIONS.contains(&extension.as_str()) {
         let loss = loss_tag(&format!("the embedded `{}` is left out", excerpt(inner)));
-        return format!("*({})*{loss}", encode_attribute(path));
+        return format!("*({})*{loss}", encode_attribute(file_name(path)));
     }
 
     let mut description = String::new();

@@ -8,7 +8,7 @@ use crate::dialect::styles;
 use crate::host::{Host, read_text};
 use crate::latex;
 use crate::source::{BackgroundLayout, SourceDeck, SourceSlide};
-use crate::text::{after_last, excerpt, remove_comments};
+use crate::text::{excerpt, remove_comments};
 use crate::yaml::Yaml;
 
 /// The deepest level of the headings that begin a slide, unless the deck sets `slide-level`.
@@ -60,20 +60,19 @@ fn read_bibliography(
 }
 
 fn read_styles(project: &Project<'_>, host: &dyn Host, deck: &mut SourceDeck) {
-    for path in [project.files("theme"), project.files("css")].concat() {
-        if path.ends_with("css") {
-            styles::add_file(&path, host, deck);
-        } else {
-            styles::add_theme(after_last(&path, '/'), deck);
-        }
+    for theme in project.files("theme") {
+        styles::add_theme(&theme, host, deck);
+    }
+    for url in project.files("css") {
+        styles::add_file(&url, host, deck);
+    }
+    for (settings, folder) in project.settings() {
+        styles::add_included_styles(settings, folder, host, deck);
     }
 
     if let Some(name) = project.missing_extension() {
-        deck.losses.push(format!(
-            "the extension `{name}` is not read, so its settings, such as the author, are \
-             missing, and any text that it hides is shown; copy its folder to \
-             `_extensions/{name}` and import again"
-        ));
+        let sheet = format!("the extension `{name}` (as `_extensions/{name}`)");
+        deck.unread_sheets.insert(sheet);
     }
 }
 

@@ -3,7 +3,7 @@
 //! An option comes from the front matter, or else from the files of the project around the deck,
 //! or else from the extension that defines its format.
 
-use crate::host::{ANCESTORS, Host, read_text, read_yaml};
+use crate::host::{ANCESTORS, Host, is_relative, read_text, read_yaml};
 use crate::text::{self, delimited, encode_attribute, excerpt, loss_tag, non_empty};
 use crate::yaml::Yaml;
 
@@ -20,6 +20,8 @@ pub struct Project<'h> {
     matter: Yaml,
     /// The settings in `_quarto.yml` and `_metadata.yml`.
     shared: Yaml,
+    /// The same settings by their files, each with its folder.
+    shared_files: Vec<(Yaml, &'static str)>,
     extension: Option<Extension>,
     variables: Yaml,
     n_expansions: usize,
@@ -45,10 +47,12 @@ impl<'h> Project<'h> {
 
         // The settings of a folder also apply to those in it, and the nearest come last.
         let mut shared = read(root, "_quarto").unwrap_or_default();
+        let mut shared_files = vec![(shared.clone(), root)];
         for folder in ANCESTORS.into_iter().rev() {
             let is_in_project = folder.len() <= root.len();
             if is_in_project && let Some(metadata) = read(folder, "_metadata") {
-                shared.entries.extend(metadata.entries);
+                shared.entries.extend(metadata.entries.clone());
+                shared_files.push((metadata, folder));
             }
         }
 
@@ -59,6 +63,7 @@ impl<'h> Project<'h> {
             root,
             matter,
             shared,
+            shared_files,
             extension,
             variables,
             n_expansions: 0,
@@ -97,13 +102,22 @@ impl<'h> Project<'h> {
 
     /// Returns the paths that an option lists, those of the deck itself last.
     pub fn files(&self, key: &str) -> Vec<String> {
-        let mut paths = Vec::new();
-        if let Some(extension) = &self.extension {
-            paths.extend(list_files(&extension.options, key, &extension.folder));
-        }
-        paths.extend(list_files(&self.shared, key, self.root));
-        paths.extend(list_files(&self.matter, key, ""));
-        paths
+        self.settings()
+            .flat_map(|(settings, folder)| list_files(settings, key, folder))
+            .collect()
+    }
+
+    /// Returns all settings, each with the folder of its paths, those of the deck itself last.
+    pub fn settings(&self) -> impl Iterator<Item = (&Yaml, &str)> {
+        let extension = self.extension.iter();
+        extension
+            .map(|extension| (&extension.options, extension.folder.as_str()))
+            .chain(
+                self.shared_files
+                    .iter()
+                    .map(|(settings, folder)| (settings, *folder)),
+            )
+            .chain([(&self.matter, "")])
     }
 
     /// Returns the name of the extension that the deck uses, if it was not found.
@@ -212,7 +226,10 @@ fn list_files(settings: &Yaml, key: &str, folder: &str) -> Vec<String> {
 
     keys.iter()
         .flat_map(|key| settings.list(key))
-        .map(|file| format!("{folder}{file}"))
+        .map(|file| {
+            let folder = if is_relative(file) { folder } else { "" };
+            format!("{folder}{file}")
+        })
         .collect()
 }
 

@@ -16,7 +16,7 @@ const NOTES_SEPARATORS: [&str; 3] = ["note:", "notes:", "???\n"];
 /// Adds the slides of a Markdown file to `deck`.
 pub fn read(text: &str, host: &dyn Host, deck: &mut SourceDeck) {
     let (matter, body) = Yaml::split_front_matter(text);
-    let settings = read_settings(host);
+    let (settings, _) = read_settings(host);
     let separators = Separators {
         horizontal: read_separator("separator", &matter, &settings),
         vertical: read_separator("verticalSeparator", &matter, &settings),
@@ -25,11 +25,16 @@ pub fn read(text: &str, host: &dyn Host, deck: &mut SourceDeck) {
     read_markdown(body, &separators, &Element::default(), deck);
 }
 
-/// Returns the settings of reveal-md in the nearest folder that has some, or null.
-pub fn read_settings(host: &dyn Host) -> serde_json::Value {
-    let read = |folder| read_text(host, &format!("{folder}reveal-md.json"), &["json"]);
-    let text = ANCESTORS.into_iter().find_map(read).unwrap_or_default();
-    serde_json::from_str(&text).unwrap_or_default()
+/// Returns the settings of reveal-md in the nearest folder that has some, or null, and that folder.
+pub fn read_settings(host: &dyn Host) -> (serde_json::Value, &'static str) {
+    let read = |folder| {
+        Some((
+            read_text(host, &format!("{folder}reveal-md.json"), &["json"])?,
+            folder,
+        ))
+    };
+    let (text, folder) = ANCESTORS.into_iter().find_map(read).unwrap_or_default();
+    (serde_json::from_str(&text).unwrap_or_default(), folder)
 }
 
 /// Adds the slides in the `<section>` elements of a page to `deck`.

@@ -1,11 +1,11 @@
 //! Collects the style sheets of a deck, and stands in for those of its program's themes.
 
-use crate::css::find_imports;
 use crate::dialect::reveal;
+use crate::dialect::sheet_files::{MARP_THEMES, SheetReader};
 use crate::dom::{Element, is_one_of};
-use crate::host::{Host, folder_of, is_relative, read_text};
+use crate::host::{ANCESTORS, Host, folder_of, read_text, read_yaml};
 use crate::source::{Dialect, SourceDeck};
-use crate::text::{self, Fences, excerpt, html_tag};
+use crate::text::{self, Fences, after_last, html_tag, remove_comments, up_to};
 use crate::yaml::Yaml;
 
 /// The classes with which the themes and frameworks of the programs hide text or darken a slide.
@@ -15,8 +15,9 @@ const COMMON_RULES: &str = "body { background: var(--r-background-color, $body-b
     section.invert { background: #202228 }";
 const REMARK_RULES: &str = ".inverse { background: #272822; color: #d6d6d6 }";
 const DARK_THEMES: &str = "black black-contrast blood dark dracula league moon night";
-/// The maximum number of style sheets that one imports, which also ends a cycle.
-const IMPORTS_MAX: usize = 20;
+/// The keys with which Quarto and R Markdown add HTML to a deck.
+const INCLUDE_KEYS: &str = "include-in-header include-before-body include-after-body \
+    header-includes in_header before_body after_body";
 
 /// What a `<style>` element applies to.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -25,67 +26,96 @@ pub enum Scope {
     Slide,
 }
 
-/// Adds the style sheets that a text or its front matter names.
+/// Adds the style sheets that the settings of a deck name, and those that its program looks for.
 pub fn read_deck_styles(text: &str, is_page: bool, host: &dyn Host, deck: &mut SourceDeck) {
     let (matter, _) = Yaml::split_front_matter(text);
-    let mut theme = matter.get("theme").to_string();
-    let exists = |path: &str| read_text(host, path, &["css"]).is_some();
-
-    // Quarto has several formats, each with its own list.
-    let mut paths = match deck.dialect {
-        Dialect::Quarto => Vec::new(),
-        _ => listed_sheets(&matter),
-    };
-    let conventional = conventional_sheets(deck.dialect, &theme);
-    paths.extend(conventional.into_iter().filter(|path| exists(path)));
-
-    for path in linked_files(text) {
-        let Some(stem) = path.strip_suffix(".css") else {
-            continue;
-        };
-        if let Some((_, name)) = stem.rsplit_once("theme/") {
-            theme = name.to_string();
-        }
-        // The files of the program itself are in folders, and are often not checked in.
-        if !path.contains('/') || exists(&path) {
-            paths.push(path);
-        }
-    }
-
     deck.css = format!("{COMMON_RULES} $body-bg: white;");
     match deck.dialect {
-        Dialect::Remark => deck.css += REMARK_RULES,
-        Dialect::Slidev if matter.get("colorSchema") == "dark" => theme = "dark".into(),
-        Dialect::Reveal if theme.is_empty() && !is_page => theme = find_reveal_theme(&matter, host),
-        _ => {}
+        // Quarto has several formats, each with its own list.
+        Dialect::Quarto => return,
+        Dialect::Remark => {
+            deck.css += REMARK_RULES;
+            let shared = read_yaml(host, "_output").unwrap_or_default();
+            add_listed_sheets(&shared, host, deck);
+        }
+        Dialect::Slidev => add_slidev_sheets(&matter, host, deck),
+        Dialect::Reveal if !is_page => add_reveal_sheets(&matter, host, deck),
+        Dialect::Reveal | Dialect::Marp => {}
     }
-    add_theme(&theme, deck);
-    for path in paths {
-        add_file(&path, host, deck);
-    }
+    add_listed_sheets(&matter, host, deck);
 }
 
-/// Adds the style sheets that are written in a text and apply to all slides.
+/// Adds the style sheets that a text links to, and those in it that apply to all slides.
 pub fn add_written_styles(text: &str, host: &dyn Host, deck: &mut SourceDeck) {
+    for url in linked_sheets(text) {
+        if let Some((_, file)) = url.rsplit_once("theme/") {
+            add_theme(up_to(file, &['.']), host, deck);
+        }
+        add_file(&url, host, deck);
+    }
     let css = find_written_styles(text, deck.dialect, Scope::Deck);
-    add_with_imports(&css, "", host, deck);
+    add_css(&css, host, deck);
 }
 
-/// Adds the background of a theme that comes with the program.
-pub fn add_theme(name: &str, deck: &mut SourceDeck) {
-    if is_one_of(name, DARK_THEMES) {
+/// Adds a theme, which is a file or else the name of one that comes with the program.
+pub fn add_theme(theme: &str, host: &dyn Host, deck: &mut SourceDeck) {
+    if is_sheet(theme) {
+        add_file(theme, host, deck);
+    } else if is_one_of(after_last(theme, '/'), DARK_THEMES) {
         deck.css += "$body-bg: #191919;";
     }
 }
 
-/// Adds a style sheet, or reports that it is missing.
-pub fn add_file(path: &str, host: &dyn Host, deck: &mut SourceDeck) {
-    match read_text(host, path, &["css", "scss"]) {
-        Some(css) => add_with_imports(&css, folder_of(path), host, deck),
-        None => deck.losses.push(format!(
-            "the style sheet `{}` cannot be read, so any text that it hides is shown",
-            excerpt(path)
-        )),
+/// Adds the file of a Marp theme, unless the theme comes with Marp.
+pub fn add_marp_theme(name: &str, host: &dyn Host, deck: &mut SourceDeck) {
+    let own_file = if is_sheet(name) {
+        name.to_string()
+    } else {
+        format!("{name}.css")
+    };
+    let declaration = format!("@theme {name}");
+    for folder in ANCESTORS.into_iter().filter(|_| !name.is_empty()) {
+        for file in [&own_file, "theme.css", "style.css"] {
+            for path in [format!("{folder}{file}"), format!("{folder}themes/{file}")] {
+                let css = read_text(host, &path, &["css"]);
+                if css.is_some_and(|css| file == own_file || css.contains(&declaration)) {
+                    return add_file(&path, host, deck);
+                }
+            }
+        }
+    }
+    if !name.is_empty() && !is_one_of(name, MARP_THEMES) {
+        let sheet = format!("the theme `{name}` (as `{own_file}`)");
+        deck.unread_sheets.insert(sheet);
+    }
+}
+
+/// Adds the style sheet at an address.
+pub fn add_file(url: &str, host: &dyn Host, deck: &mut SourceDeck) {
+    let unread = &mut deck.unread_sheets;
+    deck.css += &SheetReader { host, unread }.read(url);
+}
+
+/// Adds CSS that is written in a deck.
+pub fn add_css(css: &str, host: &dyn Host, deck: &mut SourceDeck) {
+    let unread = &mut deck.unread_sheets;
+    deck.css += &SheetReader { host, unread }.expand(css);
+}
+
+/// Adds the styles in the HTML that settings in `folder` include, as a text or as a file.
+pub fn add_included_styles(settings: &Yaml, folder: &str, host: &dyn Host, deck: &mut SourceDeck) {
+    for (path, value) in &settings.entries {
+        if !path.split('.').any(|key| is_one_of(key, INCLUDE_KEYS)) || is_for_other_format(path) {
+            continue;
+        }
+        if value.contains('<') {
+            add_written_styles(value, host, deck);
+        } else if value.ends_with(".html") {
+            match read_text(host, &format!("{folder}{value}"), &["html"]) {
+                Some(html) => add_written_styles(&html, host, deck),
+                None => drop(deck.unread_sheets.insert(format!("`{value}`"))),
+            }
+        }
     }
 }
 
@@ -95,8 +125,11 @@ pub fn find_written_styles(text: &str, dialect: Dialect, scope: Scope) -> String
     text::rewrite(&unfence_styles(text), |_, rest| {
         let (name, length) = html_tag(rest)?;
         let (tag, after) = rest.split_at(length);
-        if name == "style" && !tag.starts_with("</") && scope_of(tag, dialect) == scope {
-            let (content, _) = after.split_once("</style>")?;
+        if name.eq_ignore_ascii_case("style")
+            && !tag.starts_with("</")
+            && scope_of(tag, dialect) == scope
+        {
+            let (content, _) = after.split_once(&format!("</{name}>"))?;
             css.extend([content, "\n"]);
         }
         None
@@ -112,78 +145,118 @@ fn scope_of(tag: &str, dialect: Dialect) -> Scope {
     }
 }
 
-/// Returns the style sheets that front matter lists under any key `css`.
-fn listed_sheets(matter: &Yaml) -> Vec<String> {
-    matter
-        .entries
-        .iter()
-        .filter(|(path, file)| path.split('.').any(|key| key == "css") && file.ends_with("css"))
-        .map(|(_, file)| file.clone())
-        .collect()
+fn is_sheet(url: &str) -> bool {
+    let extension = after_last(up_to(url, &['?', '#']), '.').to_lowercase();
+    url.contains("//") || (url.contains('.') && is_one_of(&extension, "css scss sass less"))
 }
 
-/// Returns the places where the decks of a program keep a style sheet, if they have one.
-fn conventional_sheets(dialect: Dialect, theme: &str) -> Vec<String> {
-    match dialect {
-        Dialect::Slidev => vec!["style.css".into(), "styles/index.css".into()],
-        Dialect::Marp => vec![format!("{theme}.css"), format!("themes/{theme}.css")],
-        _ => Vec::new(),
+/// Whether a setting, such as `format.html.css`, is for something other than slides.
+fn is_for_other_format(path: &str) -> bool {
+    match path.strip_prefix("format.") {
+        Some(rest) => !up_to(rest, &['.']).ends_with("revealjs"),
+        None => path.split('.').any(|key| key.contains("_document")),
     }
 }
 
-/// Returns the targets of the `<link>` elements outside code.
-fn linked_files(text: &str) -> Vec<String> {
-    let mut paths = Vec::new();
-    text::rewrite(text, |_, rest| {
-        if let Some(("link", length)) = html_tag(rest) {
+/// Adds the style sheets that settings list under any key `css`, and those that they include.
+fn add_listed_sheets(settings: &Yaml, host: &dyn Host, deck: &mut SourceDeck) {
+    for (path, list) in &settings.entries {
+        if path.split('.').any(|key| key == "css") && !is_for_other_format(path) {
+            add_sheet_list(list, host, deck);
+        }
+    }
+    add_included_styles(settings, "", host, deck);
+}
+
+/// Adds the style sheets in a list with commas. Any other word names a built-in theme.
+fn add_sheet_list(list: &str, host: &dyn Host, deck: &mut SourceDeck) {
+    for url in list.split(',').map(str::trim).filter(|url| is_sheet(url)) {
+        add_file(url, host, deck);
+    }
+}
+
+/// Adds the style sheets that Slidev looks for beside the deck, and in the folder of a local theme.
+fn add_slidev_sheets(matter: &Yaml, host: &dyn Host, deck: &mut SourceDeck) {
+    if matter.get("colorSchema") == "dark" {
+        add_theme("dark", host, deck);
+    }
+    let theme = matter.get("theme");
+    if theme.starts_with(['.', '/']) {
+        let folder = format!("{}/", theme.trim_end_matches('/'));
+        let has_package = host.read_file(&format!("{folder}package.json")).is_some();
+        if !add_slidev_folder(&folder, host, deck) && !has_package {
+            deck.unread_sheets.insert(format!("the theme `{theme}`"));
+        }
+    }
+    add_slidev_folder("", host, deck);
+}
+
+/// Returns whether the folder has any styles.
+fn add_slidev_folder(folder: &str, host: &dyn Host, deck: &mut SourceDeck) -> bool {
+    let sheets = ["style.css", "styles.css", "styles/index.css"];
+    let mut paths = sheets.map(|file| format!("{folder}{file}")).to_vec();
+    paths.retain(|path| host.read_file(path).is_some());
+
+    // A script may list them, as in `import './layout.css'`.
+    for file in ["styles/index.ts", "styles/index.js"] {
+        let path = format!("{folder}{file}");
+        let script = read_text(host, &path, &["ts", "js"]).unwrap_or_default();
+        let imports = script.lines().filter(|line| line.starts_with("import"));
+        let urls = imports.filter_map(|line| line.split(['"', '\'']).nth(1));
+        let local = urls.filter(|url| url.starts_with('.') && is_sheet(url));
+        paths.extend(local.map(|url| format!("{}{url}", folder_of(&path))));
+    }
+
+    for path in &paths {
+        add_file(path, host, deck);
+    }
+    !paths.is_empty()
+}
+
+/// Adds the theme and the shared style sheets of reveal-md or HedgeDoc.
+fn add_reveal_sheets(matter: &Yaml, host: &dyn Host, deck: &mut SourceDeck) {
+    let (settings, folder) = reveal::read_settings(host);
+    let locate = |url: &str| {
+        let folder = if url.contains("//") { "" } else { folder };
+        format!("{folder}{}", url.trim())
+    };
+    let shared = locate(settings["theme"].as_str().unwrap_or("black"));
+    let own = ["theme", "slideOptions.theme"].map(|key| matter.get(key));
+    add_theme(
+        own.into_iter().find_map(text::non_empty).unwrap_or(&shared),
+        host,
+        deck,
+    );
+
+    let lists = settings["css"].as_array().into_iter().flatten();
+    for list in lists
+        .chain([&settings["css"]])
+        .filter_map(|list| list.as_str())
+    {
+        for url in list.split(',') {
+            add_sheet_list(&locate(url), host, deck);
+        }
+    }
+}
+
+/// Returns the targets of the `<link>` elements for style sheets, outside code and comments.
+fn linked_sheets(text: &str) -> Vec<String> {
+    let mut urls = Vec::new();
+    let (_, body) = Yaml::split_front_matter(text);
+    let (html, _) = remove_comments(&unfence_styles(body));
+    text::rewrite(&html, |_, rest| {
+        let (name, length) = html_tag(rest)?;
+        if name.eq_ignore_ascii_case("link") {
             let link = Element::parse_tag(&rest[..length]);
-            paths.push(link.get("href").to_string());
+            let (url, relation) = (link.get("href"), link.get("rel").to_lowercase());
+            let is_applied = relation == "stylesheet" || (relation.is_empty() && is_sheet(url));
+            if is_applied && !url.is_empty() && link.get("media") != "print" {
+                urls.push(url.to_string());
+            }
         }
         None
     });
-    paths
-}
-
-fn find_reveal_theme(matter: &Yaml, host: &dyn Host) -> String {
-    let settings = reveal::read_settings(host);
-    let shared = settings["theme"].as_str().unwrap_or("black");
-    let own = text::non_empty(matter.get("slideOptions.theme"));
-    own.unwrap_or(shared).to_string()
-}
-
-/// The text of a style sheet, and the folder to which its imports are relative.
-struct SheetFile {
-    css: String,
-    folder: String,
-}
-
-/// Adds a style sheet, and those that a breadth-first search of its imports finds.
-fn add_with_imports(css: &str, folder: &str, host: &dyn Host, deck: &mut SourceDeck) {
-    let mut sheets = vec![SheetFile {
-        css: css.to_string(),
-        folder: folder.to_string(),
-    }];
-    let mut next = 0;
-    while let Some(sheet) = sheets.get(next) {
-        let paths: Vec<String> = find_imports(&sheet.css)
-            .iter()
-            .filter(|path| is_relative(path))
-            .take(IMPORTS_MAX.saturating_sub(sheets.len()))
-            .map(|path| format!("{}{path}", sheet.folder))
-            .collect();
-        for path in paths {
-            if let Some(css) = read_text(host, &path, &["css", "scss"]) {
-                let folder = folder_of(&path).to_string();
-                sheets.push(SheetFile { css, folder });
-            }
-        }
-        next += 1;
-    }
-
-    // A style sheet overrides those that it imports.
-    for sheet in sheets.iter().rev() {
-        deck.css.extend(["\n", &sheet.css, "\n"]);
-    }
+    urls
 }
 
 /// Removes the blocks of code from a text, except for the content of raw HTML and cells of CSS.
