@@ -3,7 +3,7 @@
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use workspace::import::pdf::PdfDocument;
 
-pub use pdf_reader::SlidePart;
+pub use pdf_reader::{SlidePart, convert_or_ask};
 
 /// The maximum size of a PDF, in bytes. `crates/pdf` and `web/editor/pdf.js` have the same.
 pub const FILE_BYTES_MAX: usize = 100 << 20;
@@ -27,8 +27,6 @@ pub fn convert_pdf(
 
 /// Returns the parser for the name of a part of a page on the command line.
 pub fn slide_part_parser() -> impl TypedValueParser<Value = SlidePart> {
-    PossibleValuesParser::new(SlidePart::ALL.map(SlidePart::name)).map(|name| {
-        let mut parts = SlidePart::ALL.into_iter();
-        parts.find(|it| it.name() == name).expect("it is listed")
-    })
+    PossibleValuesParser::new(SlidePart::ALL.map(SlidePart::name))
+        .map(|name| SlidePart::from_name(&name).expect("it is listed"))
 }

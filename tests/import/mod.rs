@@ -2,4 +2,5 @@
 
 pub mod markdown;
 pub mod pdf;
+mod pdf_images;
 pub mod traces;

@@ -405,23 +405,30 @@ fn draw_double_page(creator: &str, size: &str, slide: &str, shifts: [&str; 2]) -
 }
 
 #[test]
-fn plain_notes_on_one_half_are_not_published() {
+fn a_page_that_may_have_notes_is_refused_until_its_slide_is_named() {
     let (wide, tall, paper) = ("725.67 272.13", "362.83 544.25", "612 792");
     let (none, right, up) = ("0 0", "362.83 0", "0 272.13");
     for (creator, size, slide, shifts, half) in [
         (BEAMER, tall, "", [up, none], "top"),
         ("Emacs", tall, "", [up, none], "top"),
+        (BEAMER, tall, "", [none, up], "bottom"),
         (BEAMER, tall, BACKGROUND, [none, up], "bottom"),
         (BEAMER, wide, "", [none, right], "left"),
+        (BEAMER, wide, "", [right, none], "right"),
         (BEAMER, wide, BACKGROUND, [right, none], "right"),
         ("TeX", paper, BACKGROUND, ["120 400", "120 120"], "top"),
+        ("Word", paper, "", [up, none], "top"),
     ] {
         let desk = Desk::new();
-        let report = desk.import_file("a.pdf", &draw_double_page(creator, size, slide, shifts));
-        assert!(
-            report.contains(&format!("the {half} half is the slide")),
-            "{report}"
-        );
+        let pdf = draw_double_page(creator, size, slide, shifts);
+        fs::write(desk.path("a.pdf"), pdf).expect("it can be written");
+        let (is_ok, error) = desk.run("", &["import", "a.pdf", "deck"]);
+        assert!(!is_ok && !desk.path("deck").exists(), "{error}");
+        for words in ["on page 1;", &format!("--slide {half}"), "--slide whole"] {
+            assert!(error.contains(words), "{error}");
+        }
+
+        let (_, report) = desk.run("", &["import", "a.pdf", "deck", "--slide", half]);
         assert_eq!(desk.summarize_rows(), ["Question/Whisper"], "{report}");
         let page = desk.read("content/a/page-1.svg");
         assert_eq!(page.matches("<use ").count(), "Question".len());
@@ -430,18 +437,12 @@ fn plain_notes_on_one_half_are_not_published() {
 }
 
 #[test]
-fn a_tall_page_that_is_published_whole_gets_a_warning() {
-    let poster = "q 1 g 0 -272.13 362.83 544.25 re f Q";
-    for (creator, size, slide) in [("Word", "612 792", ""), (BEAMER, "362.83 544.25", poster)] {
-        let (desk, shifts) = (Desk::new(), ["0 272.13", "0 0"]);
-        let report = desk.import_file("a.pdf", &draw_double_page(creator, size, slide, shifts));
-        assert!(
-            report.contains("page 1: the whole page is published"),
-            "{report}"
-        );
-        assert!(report.contains("--slide top"));
-        assert!(desk.read("content/a/page-1.svg").contains("Whisper"));
-    }
+fn a_tall_page_with_an_empty_half_has_no_notes() {
+    let page = format!("q 1 g 0 0 612 792 re f Q {QUESTION}");
+    let desk = Desk::new();
+    let report = desk.import_file("a.pdf", &draw_pdf(&[&page], "/MediaBox [0 0 612 792]"));
+    assert!(!report.contains("warning"), "{report}");
+    assert_eq!(desk.summarize_rows().len(), 1);
 }
 
 #[test]

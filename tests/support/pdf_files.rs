@@ -171,12 +171,14 @@ pub fn pages_with_an_answer() -> Vec<(String, bool)> {
         .into()
 }
 
-fn stream(entries: &str, content: &str) -> String {
+/// Returns a stream with these entries in its dictionary.
+pub fn stream(entries: &str, content: &str) -> String {
     let length = content.len();
     format!("<< {entries} /Length {length} >>\nstream\n{content}\nendstream")
 }
 
-fn join_objects(objects: &[String], trailer: &str) -> Vec<u8> {
+/// Returns a PDF with these objects, which are numbered from 1. The first is its catalog.
+pub fn join_objects(objects: &[String], trailer: &str) -> Vec<u8> {
     let (mut file, mut table) = (
         "%PDF-1.4\n".to_string(),
         "0000000000 65535 f \n".to_string(),

@@ -1,1 +1,1 @@
-addEventListener("message",({data:{module:a,bytes:e}})=>{let{initSync:t,convertPdf:n}=wasm_bindgen;try{t({module:a}),postMessage({json:n(e)})}catch(s){postMessage({message:typeof s=="string"?s:"is damaged, or has a page with too many shapes or pixels; export it again"})}});
+addEventListener("message",({data:{module:a,bytes:e,part:t}})=>{let{initSync:n,convertPdf:o}=wasm_bindgen;try{n({module:a}),postMessage({json:o(e,t)})}catch(s){postMessage({message:typeof s=="string"?s:"is damaged, or has a page with too many shapes or pixels; export it again"})}});

@@ -3,6 +3,7 @@
  *
  * @import { Editor } from "./types.js"
  */
+import { askForSlidePart } from "../shared/slide_part.js";
 import { toBase64 } from "./base64.js";
 import { make } from "../shared/make.js";
 import { post } from "./server.js";
@@ -21,8 +22,14 @@ export function choosePdf(editor) {
   input.click();
 }
 
-/** @type {(editor: Editor, file: File) => Promise<void>} */
-export async function importPdf({ deck }, file) {
+/**
+ * @param {Editor} editor
+ * @param {File} file
+ * @param {string} part the part of each page that is the slide, once the author has chosen it
+ * @returns {Promise<void>}
+ */
+export async function importPdf(editor, file, part = "") {
+  const { deck } = editor;
   const key = deck.selected;
   /** @param {string} reason */
   const refuse = (reason) => {
@@ -34,11 +41,16 @@ export async function importPdf({ deck }, file) {
   }
 
   toast(`Importing “${file.name}”…`);
-  const response = await post(".pdf", await toBase64(file));
+  const response = await post(`.pdf?${part}`, await toBase64(file));
   if (!response?.ok) {
     return refuse((await response?.text()) || "was not read, because Synod does not answer");
   }
   const { warnings, ...converted } = await response.json();
+  if (converted.doubtful) {
+    clearToasts();
+    const chosen = await askForSlidePart(file.name, converted, openDialog);
+    return chosen ? importPdf(editor, file, chosen) : undefined;
+  }
   const document = { ...converted, name: file.name };
 
   const known = new Set(deck.slides.map((slide) => slide.key));

@@ -163,7 +163,7 @@ export class Lesson {
    */
   async answer({ path, query, body }) {
     if (body !== undefined && path === ".export") return this.export(body);
-    if (body !== undefined && path === ".pdf") return respondWithPdf(body);
+    if (body !== undefined && path === ".pdf") return respondWithPdf(body, query.slice(1));
     if (body !== undefined) {
       const text = await this.inTurn(() => this.edit(body))
         .catch((error) => refusal(`This does not work now: ${reason(error)}.`));

@@ -6,6 +6,7 @@
  */
 import { markBusy } from "../shared/busy.js";
 import { find, make } from "../shared/make.js";
+import { askForSlidePart } from "../shared/slide_part.js";
 import { EMPTY_LESSON, makeCard, showPicture } from "./cards.js";
 import { FolderStore, hasDeck, isEmpty } from "./folder.js";
 import { Lesson, reason, saveCopy } from "./lesson.js";
@@ -160,13 +161,30 @@ async function create(lesson) {
   await begin("New lesson", files);
 }
 
+/** @type {(title: string, ...content: HTMLElement[]) => HTMLDialogElement} */
+function openDialog(title, ...content) {
+  const cancel = make("form", { method: "dialog" }, make("button", {}, "Cancel"));
+  const dialog = make("dialog", { "aria-label": title }, make("h2", {}, title), ...content, cancel);
+  dialog.addEventListener("close", () => dialog.remove());
+  document.body.append(dialog);
+  dialog.showModal();
+  return dialog;
+}
+
 /** Makes a lesson of the pages of a PDF. @param {File} file */
-async function importPdf(file) {
+async function importPdf(file, part = "") {
   say(`Importing “${file.name}”…`);
-  const json = await convertPdf(new Uint8Array(await file.arrayBuffer())).catch((cause) => {
+  const json = await convertPdf(new Uint8Array(await file.arrayBuffer()), part).catch((cause) => {
     throw new Error(`“${file.name}” ${cause.message}.`, { cause });
   });
   const { warnings, ...converted } = JSON.parse(json);
+  if (converted.doubtful) {
+    say();
+    // The page is not busy while it waits for the author.
+    askForSlidePart(file.name, converted, openDialog)
+      .then((chosen) => chosen ? busy(() => importPdf(file, chosen)) : undefined);
+    return;
+  }
   const document = { name: file.name, ...converted };
   const { files } = await (await loaded).ask({ type: "newDeckFromPdf", document });
   await begin("Lesson", files);

@@ -5,12 +5,12 @@
 
 /* global wasm_bindgen */
 
-addEventListener("message", ({ data: { module, bytes } }) => {
+addEventListener("message", ({ data: { module, bytes, part } }) => {
   // @ts-expect-error: the bindings only exist in the built studio.
   const { initSync, convertPdf } = wasm_bindgen;
   try {
     initSync({ module });
-    postMessage({ json: convertPdf(bytes) });
+    postMessage({ json: convertPdf(bytes, part) });
   } catch (error) {
     // The reader throws its own messages as strings. Anything else is a crash, which is also how
     // it stops at a page that exceeds a limit.

@@ -11,9 +11,10 @@
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Converts a PDF, and returns the document as JSON. Throws the message of an error.
+/// Converts a PDF, and returns the document or a question as JSON. `part` is the answer to that
+/// question, or empty. Throws the message of an error.
 #[wasm_bindgen(js_name = convertPdf)]
-pub fn convert_pdf(bytes: Vec<u8>) -> Result<String, String> {
-    let document = pdf_reader::convert(bytes, None).map_err(|error| error.to_string())?;
-    serde_json::to_string(&document).map_err(|error| error.to_string())
+pub fn convert_pdf(bytes: Vec<u8>, part: &str) -> Result<String, String> {
+    let reply = pdf_reader::convert_or_ask(bytes, part).map_err(|error| error.to_string())?;
+    serde_json::to_string(&reply).map_err(|error| error.to_string())
 }

@@ -7,7 +7,8 @@
 //! For example, a page has "Quiz" in large letters, a question, and an answer under a white box. In
 //! [`convert`], `scan` lists everything that the page paints, and `hidden` finds that the answer is
 //! covered. `text` joins the other glyphs into lines, `title` picks "Quiz", and `erase` removes the
-//! answer from the drawing, so that students cannot uncover it.
+//! answer from the drawing, so that students cannot uncover it. For images,
+//! `visible_pixels` and `blank` do the same.
 //!
 //! # The result
 //!
@@ -16,32 +17,36 @@
 //! `<title>`, a `<text>` for each line, and an `<a>` around a `<rect>` for each link. A link to
 //! another page is `#page=N`. Pages are counted from 1, without those that only have notes.
 //!
-//! **Invariant:** an SVG has no text that the audience of the PDF cannot see.
+//! **Invariant:** an SVG has no text and no pixels that the audience of the PDF cannot see.
 //!
 //! Start with [`convert`]. `notes` separates speaker notes from slides, and `streams` refuses files
 //! that would unpack to too much data.
 
+mod blank;
 mod comments;
 mod erase;
 mod hairlines;
 mod hidden;
 mod images;
+mod layers;
 mod links;
 mod mark;
 mod notes;
 mod regions;
 mod scan;
 mod slide;
+mod spans;
 mod streams;
 mod strings;
 mod text;
 mod text_layer;
 mod title;
+mod visible_pixels;
 mod warnings;
 
-pub use crate::notes::SlidePart;
+pub use crate::notes::{Doubt, SlidePart};
 
-use crate::images::ImageShrinker;
+use crate::images::ImageRewriter;
 use crate::links::Destinations;
 use crate::notes::PageLayout;
 use crate::regions::SharedRegions;
@@ -51,7 +56,8 @@ use crate::streams::IMAGE_PIXELS_MAX;
 use crate::streams::UNPACKED_BYTES_MAX;
 use crate::strings::decode_text_string;
 use crate::text_layer::TextLayer;
-use crate::warnings::Warnings;
+use crate::visible_pixels::find_visible_pixels;
+use crate::warnings::{Warnings, describe_pages};
 use hayro_svg::RenderCache;
 use hayro_svg::hayro_interpret::InterpreterCache;
 use hayro_svg::hayro_syntax::object::{Dict, String as PdfString};
@@ -104,6 +110,8 @@ pub enum Error {
     Damaged,
     /// It has note pages without their slides.
     OnlyNotes,
+    /// Its pages may have notes, and nothing tells which part of them is the slide.
+    MayHaveNotes(Doubt),
     /// It needs a password.
     Encrypted,
     /// The file or its converted pages are too large.
@@ -126,6 +134,17 @@ impl fmt::Display for Error {
             Error::OnlyNotes => write!(
                 out,
                 "has the speaker's notes, but not their slides; import the PDF of the slides"
+            ),
+            Error::MayHaveNotes(Doubt {
+                pages,
+                halves: [usual, other],
+            }) => write!(
+                out,
+                "may have the speaker's notes on {}; say which half is the slide with `--slide {}` \
+                 or `--slide {}`, or publish the whole pages with `--slide whole`",
+                describe_pages(pages),
+                usual.name(),
+                other.name()
             ),
             Error::Encrypted => {
                 write!(out, "is password-protected; save a copy without a password")
@@ -162,11 +181,45 @@ impl fmt::Display for Error {
     }
 }
 
-/// Converts all pages of a PDF. Without a `part`, it looks for notes beside or below the slides.
+/// What the editor and the studio get for a PDF.
+#[derive(Debug, Serialize)]
+#[serde(untagged)]
+pub enum Reply {
+    /// It has been converted.
+    Converted(Document),
+    /// The author has to say which part of its pages is the slide.
+    Question {
+        /// The pages that may have notes, such as `pages 1–3`.
+        doubtful: String,
+        /// The names of the parts to choose from.
+        parts: [&'static str; 3],
+    },
+}
+
+/// Like [`convert`], but returns doubt about notes as a question. `part` is the answer, or empty.
 ///
 /// # Errors
 ///
-/// If the file is not a complete PDF that opens without a password, or if it exceeds a limit.
+/// As for [`convert`], apart from that doubt.
+pub fn convert_or_ask(bytes: Vec<u8>, part: &str) -> Result<Reply, Error> {
+    match convert(bytes, SlidePart::from_name(part)) {
+        Err(Error::MayHaveNotes(Doubt {
+            pages,
+            halves: [usual, other],
+        })) => Ok(Reply::Question {
+            doubtful: describe_pages(&pages),
+            parts: [usual, other, SlidePart::Whole].map(SlidePart::name),
+        }),
+        result => result.map(Reply::Converted),
+    }
+}
+
+/// Converts all pages of a PDF. `part` says where on each page the slide is.
+///
+/// # Errors
+///
+/// If the file is not a complete PDF that opens without a password, if it exceeds a limit, or if its
+/// pages may have notes and there is no `part`.
 pub fn convert(bytes: Vec<u8>, part: Option<SlidePart>) -> Result<Document, Error> {
     if bytes.len() > FILE_BYTES_MAX {
         return Err(Error::TooLarge);
@@ -198,7 +251,7 @@ fn convert_pages(bytes: Vec<u8>, part: Option<SlidePart>) -> Result<Document, Er
     let creator = decode_property(pdf.metadata().creator.as_deref());
 
     let scans = scan_pages(&pdf)?;
-    let layouts = notes::find_layouts(&scans, &creator, part);
+    let layouts = notes::find_layouts(&scans, &creator, part).map_err(Error::MayHaveNotes)?;
     if has_only_notes(&layouts) {
         return Err(Error::OnlyNotes);
     }
@@ -288,7 +341,7 @@ fn draw_slides<'a>(
     let destinations = Destinations::new(pdf, catalog, slide_numbers);
 
     let cache = RenderCache::new();
-    let mut shrinker = ImageShrinker::default();
+    let mut rewriter = ImageRewriter::default();
     let mut svgs = Vec::new();
     let mut n_bytes = 0;
 
@@ -315,7 +368,10 @@ fn draw_slides<'a>(
             number: slide_number(index),
             links: &links,
         };
-        let svg = shrinker.shrink_images(&drawing) + &text_layer.to_string() + "</svg>\n";
+        let drawing = find_visible_pixels(&drawing, slide.area)
+            .and_then(|visible| rewriter.rewrite_images(&drawing, &visible))
+            .ok_or(Error::TooDetailed(page_number))?;
+        let svg = drawing + &text_layer.to_string() + "</svg>\n";
 
         n_bytes += svg.len();
         if svg.len() > PAGE_BYTES_MAX {

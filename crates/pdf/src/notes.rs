@@ -5,7 +5,10 @@
 //!
 //! 1. the part of the page that the lecturer has chosen;
 //! 2. the header of Beamer's note pages, which has a thumbnail of the slide;
-//! 3. the shape of the pages, their backgrounds, and the program that wrote them.
+//! 3. the missing background of Beamer's plain note pages.
+//!
+//! Any other page with room for a slide and its notes is refused, because a wrong guess would
+//! publish them.
 
 use self::SlidePart::{Bottom, Left, Right, Top, Whole};
 use crate::mark::{Mark, MarkKind};
@@ -16,22 +19,10 @@ use hayro_svg::hayro_interpret::kurbo::{Point, Rect};
 const DOUBLE_PAGE_RATIO: f64 = 2.45;
 /// The ratio up to which a page is taller than any single screen.
 const TALL_PAGE_RATIO: f64 = 1.05;
-/// The heights of Beamer's slides, in millimetres. Other programs may replace its name in the PDF.
-const BEAMER_HEIGHTS: [f64; 4] = [90.0, 96.0, 100.0, 105.0];
-/// How far the height of a slide may differ from one of those, in millimetres.
-const HEIGHT_TOLERANCE: f64 = 0.05;
-const MILLIMETRES_PER_INCH: f64 = 25.4;
-const POINTS_PER_INCH: f64 = 72.0;
 /// How far the edges of a background may be from those of its slide, in points.
 const BACKGROUND_TOLERANCE: f64 = 2.0;
 /// How far the boxes in the header of a note page may be from their expected places, in points.
 const HEADER_TOLERANCE: f64 = 0.2;
-/// A page of this width in points is a sheet of paper, and wider than a slide of Beamer.
-const PAPER_WIDTH_MIN: f64 = 590.0;
-/// How much of a half its slide fills at least. Handouts have wide margins.
-const SLIDE_SHARE_MIN: f64 = 0.35;
-/// The programs that can put notes beside a slide.
-const TYPESETTERS: [&str; 3] = ["TeX", "Typst", "Touying"];
 /// The sizes of the small copy of a slide in the corner of Beamer's note pages.
 const THUMBNAIL_SCALES: [f64; 2] = [0.25, 0.125];
 /// Where the first mark of a plain note page begins, in points: at a margin of 1 cm or indented as
@@ -70,6 +61,11 @@ impl SlidePart {
         }
     }
 
+    /// Returns the part with this name.
+    pub fn from_name(name: &str) -> Option<SlidePart> {
+        SlidePart::ALL.into_iter().find(|part| part.name() == name)
+    }
+
     fn opposite(self) -> SlidePart {
         match self {
             Left => Right,
@@ -103,24 +99,31 @@ pub struct PageLayout {
     pub warning: Option<String>,
 }
 
+/// The pages that may have notes beside or below their slide.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Doubt {
+    /// Their numbers.
+    pub pages: Vec<usize>,
+    /// The halves of the first one, beginning with that which usually is the slide.
+    pub halves: [SlidePart; 2],
+}
+
 /// Divides each page, as `chosen` or else as it looks. `creator` is the program that wrote the PDF.
 pub fn find_layouts(
     scans: &[PageScan],
     creator: &str,
     chosen: Option<SlidePart>,
-) -> Vec<PageLayout> {
-    let known = chosen.or_else(|| find_half_by_header(scans));
-    let guessed = guess_half(scans, creator);
+) -> Result<Vec<PageLayout>, Doubt> {
+    let part = match chosen.or_else(|| find_half_by_header(scans)) {
+        Some(part) => part,
+        None => find_doubt(scans).map_or(Ok(Whole), Err)?,
+    };
     // Beamer paints a background on every slide, but none on a note page, whatever its template.
     let may_have_plain_notes =
         chosen.is_none() && creator.contains("Beamer") && scans.iter().any(has_background);
 
     let mut layouts = Vec::new();
     for (index, scan) in scans.iter().enumerate() {
-        // A guess only holds for the pages that have the shape for it.
-        let guessed_here = guessed.filter(|half| can_split(scan.area, *half));
-        let part = known.or(guessed_here).unwrap_or(Whole);
-
         let layout = if part != Whole {
             split_page(scan, part)
         } else if let Some(notes) = find_area_below_header(scan, scan.area) {
@@ -128,11 +131,11 @@ pub fn find_layouts(
         } else if may_have_plain_notes && index > 0 && looks_like_plain_notes(scan) {
             note_page(scan.area)
         } else {
-            slide_page(scan.area, chosen)
+            slide_page(scan.area)
         };
         layouts.push(layout);
     }
-    layouts
+    Ok(layouts)
 }
 
 /// Returns the layout of a page that only has notes.
@@ -145,19 +148,11 @@ fn note_page(notes: Rect) -> PageLayout {
 }
 
 /// Returns the layout of a page that is published as a whole.
-fn slide_page(page: Rect, chosen: Option<SlidePart>) -> PageLayout {
-    let warning = match usual_half(page) {
-        Some(half) if chosen.is_none() => Some(format!(
-            "the whole page is published, although it has room for a slide and its notes. \
-             If it has notes, import it into a new folder with `synod import --slide {}`",
-            half.name()
-        )),
-        _ => None,
-    };
+fn slide_page(page: Rect) -> PageLayout {
     PageLayout {
         slide: Some(page),
         notes: None,
-        warning,
+        warning: None,
     }
 }
 
@@ -170,9 +165,7 @@ fn split_page(scan: &PageScan, half: SlidePart) -> PageLayout {
         slide: Some(half.crop(scan.area)),
         notes: find_area_below_header(scan, notes).or(Some(notes)),
         warning: Some(format!(
-            "the {slide} half is the slide, and the {other} half is not published; {NOTES_KEPT}. \
-             If that is wrong, import it into a new folder with `synod import --slide {other}` or \
-             `--slide whole`"
+            "the {slide} half is the slide, and the {other} half is not published; {NOTES_KEPT}"
         )),
     }
 }
@@ -184,11 +177,6 @@ fn usual_half(page: Rect) -> Option<SlidePart> {
         ratio if ratio < TALL_PAGE_RATIO => Some(Top),
         _ => None,
     }
-}
-
-/// Whether a page has the shape of two screens, of which `half` is one.
-fn can_split(page: Rect, half: SlidePart) -> bool {
-    usual_half(page).is_some_and(|usual| usual == half || usual == half.opposite())
 }
 
 /// Returns the half that has the slide, if the other half has Beamer's header on any page. The
@@ -205,64 +193,31 @@ fn find_half_by_header(scans: &[PageScan]) -> Option<SlidePart> {
     None
 }
 
-/// Returns the half that has the slide, if the pages seem to have notes without Beamer's header.
-fn guess_half(scans: &[PageScan], creator: &str) -> Option<SlidePart> {
-    let page = scans
-        .iter()
-        .map(|scan| scan.area)
-        .find(|page| usual_half(*page).is_some())?;
-    let usual = usual_half(page)?;
-    let is_side_by_side = usual == Left;
-
-    let is_beamer = creator.contains("Beamer") || has_beamer_height(usual.crop(page));
-    if !is_beamer && !TYPESETTERS.iter().any(|name| creator.contains(name)) {
-        return None;
+/// Returns the pages that have the shape of two screens, and something on each.
+fn find_doubt(scans: &[PageScan]) -> Option<Doubt> {
+    let mut doubt = None;
+    for (index, scan) in scans.iter().enumerate() {
+        if let Some(usual) = usual_half(scan.area)
+            && let halves = [usual, usual.opposite()]
+            && halves.iter().all(|half| has_content(scan, *half))
+        {
+            let pages = Vec::new();
+            doubt
+                .get_or_insert(Doubt { pages, halves })
+                .pages
+                .push(index + 1);
+        }
     }
-
-    // The case is clear if only one of the halves looks like a slide.
-    let double_pages: Vec<&PageScan> = scans
-        .iter()
-        .filter(|scan| usual_half(scan.area) == Some(usual))
-        .collect();
-    let usual_has_slides = holds_for_most(&double_pages, |scan| has_slide(scan, usual));
-    let other_has_slides = holds_for_most(&double_pages, |scan| has_slide(scan, usual.opposite()));
-    if usual_has_slides && !other_has_slides {
-        return Some(usual);
-    }
-    if other_has_slides && !usual_has_slides && (is_beamer || is_side_by_side) {
-        return Some(usual.opposite());
-    }
-    if is_side_by_side {
-        return Some(usual);
-    }
-
-    // A tall page may also be a handout on paper with two slides, or a poster with one background.
-    let has_notes = is_beamer
-        && page.width() < PAPER_WIDTH_MIN
-        && !holds_for_most(&double_pages, has_background);
-    has_notes.then_some(usual)
+    doubt
 }
 
-fn holds_for_most(scans: &[&PageScan], condition: impl Fn(&PageScan) -> bool) -> bool {
-    let n_matching = scans.iter().filter(|scan| condition(scan)).count();
-    2 * n_matching > scans.len()
-}
-
-fn has_beamer_height(slide: Rect) -> bool {
-    let millimetres = slide.height() * MILLIMETRES_PER_INCH / POINTS_PER_INCH;
-    BEAMER_HEIGHTS
-        .iter()
-        .any(|height| (height - millimetres).abs() < HEIGHT_TOLERANCE)
-}
-
-/// Whether a half of a page has something like the background of a slide.
-fn has_slide(scan: &PageScan, half: SlidePart) -> bool {
-    let slide = half.crop(scan.area);
-    let with_margin = slide.inflate(BACKGROUND_TOLERANCE, BACKGROUND_TOLERANCE);
+/// Whether a half of a page has more than the background. A scan is an image of the whole page.
+fn has_content(scan: &PageScan, half: SlidePart) -> bool {
+    let area = half.crop(scan.area);
     scan.marks.iter().any(|mark| {
-        matches!(mark.kind, MarkKind::Fill | MarkKind::Image)
-            && with_margin.contains_rect(mark.bounds)
-            && mark.bounds.area() > SLIDE_SHARE_MIN * slide.area()
+        let is_background = matches!(mark.kind, MarkKind::Fill)
+            && is_same_box(mark.bounds, scan.area, BACKGROUND_TOLERANCE);
+        !is_background && mark.bounds.overlaps(area)
     })
 }
 

@@ -35,11 +35,15 @@ impl Warnings {
 }
 
 fn describe(problem: &Problem) -> String {
-    let Problem { message, pages } = problem;
+    format!("{}: {}", describe_pages(&problem.pages), problem.message)
+}
+
+/// Returns words such as `pages 2–5, 9` for numbers in ascending order.
+pub fn describe_pages(pages: &[usize]) -> String {
     let noun = if pages.len() == 1 { "page" } else { "pages" };
     let runs = pages.chunk_by(|page, next| page + 1 == *next);
     let ranges: Vec<String> = runs.map(format_range).collect();
-    format!("{noun} {}: {message}", ranges.join(", "))
+    format!("{noun} {}", ranges.join(", "))
 }
 
 fn format_range(pages: &[usize]) -> String {

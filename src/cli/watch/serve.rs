@@ -25,7 +25,6 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::{oneshot, watch};
 use tokio_stream::StreamExt;
 use tokio_stream::wrappers::WatchStream;
-use workspace::import::pdf::PdfDocument;
 use workspace::live::{self, EDITOR_PAGE, EDITOR_SCRIPTS, LiveDeck};
 
 /// The number of ports to try after the first one.
@@ -262,7 +261,8 @@ async fn export(State(state): State<ServerState>, headers: HeaderMap, format: St
     }
 }
 
-/// Responds with the pages of the PDF in the body, which is Base64. Changes nothing.
+/// Responds with the pages of the PDF in the body, which is Base64, or asks which part of them is
+/// the slide. The query has the answer. Changes nothing.
 async fn convert_dropped_pdf(State(state): State<ServerState>, request: Request) -> Response {
     if !has_token(request.headers(), &state.token) {
         return (
@@ -271,28 +271,14 @@ async fn convert_dropped_pdf(State(state): State<ServerState>, request: Request)
         )
             .into_response();
     }
+    let part = request.uri().query().unwrap_or_default().to_string();
     let body = to_bytes(request.into_body(), REQUEST_BYTES_MAX).await;
     let Some(bytes) = body.ok().and_then(|body| BASE64_STANDARD.decode(body).ok()) else {
         return (StatusCode::BAD_REQUEST, "could not be uploaded; try again").into_response();
     };
-    match tokio::task::spawn_blocking(move || pdf_reader::convert_pdf("", bytes, None)).await {
-        Ok(Ok((
-            PdfDocument {
-                author,
-                language,
-                pages,
-                notes,
-                ..
-            },
-            warnings,
-        ))) => {
-            let document = serde_json::json!({
-                "author": author, "language": language, "pages": pages, "notes": notes,
-                "warnings": warnings,
-            });
-            document.to_string().into_response()
-        }
-        Ok(Err(message)) => (StatusCode::UNPROCESSABLE_ENTITY, message).into_response(),
+    match tokio::task::spawn_blocking(move || pdf_reader::convert_or_ask(bytes, &part)).await {
+        Ok(Ok(reply)) => serde_json::json!(reply).to_string().into_response(),
+        Ok(Err(error)) => (StatusCode::UNPROCESSABLE_ENTITY, error.to_string()).into_response(),
         Err(_) => StatusCode::INTERNAL_SERVER_ERROR.into_response(),
     }
 }

@@ -74,6 +74,31 @@ pub async fn dropped_pdf_becomes_slides(browser: &mut Browser) {
     assert_eq!(browser.eval(clicked).await, json!("4.html"));
 }
 
+/// Nothing is imported from a page that may have notes until the author says where its slide is.
+pub async fn dropped_pdf_with_notes_asks_for_the_slide(browser: &mut Browser) {
+    let watched = watch_text_deck(&[("A", "Text")]);
+    let editor = open_editor(browser, &watched, 2).await;
+    let page = "BT /F 30 Tf 30 600 Td (Question) Tj 0 -400 Td (Whisper) Tj ET";
+    let pdf = draw_pdf(&[page], "/MediaBox [0 0 612 792]");
+    let files = format!("[new File([new Uint8Array({pdf:?})], 'talk.pdf')]");
+    editor.drop_files(&query_slide("main"), &files).await;
+    editor.wait_for_text("dialog", "notes on page 1").await;
+    editor.click_control("The top half").await;
+    editor.wait_for_slide_text(".pdf-page", "Question").await;
+
+    assert!(
+        read_saved(editor, &watched, "slides.tsv")
+            .await
+            .contains("Whisper")
+    );
+    assert!(
+        !read_saved(editor, &watched, "talk/page-1.svg")
+            .await
+            .contains("Whisper")
+    );
+    close_editor(editor, &watched).await;
+}
+
 /// Each press shows the next block, or highlights the next lines.
 pub async fn blocks_and_lines_of_code_appear_in_steps(browser: &mut Browser) {
     let text = "Why?<br>. . .<br>```go {1|2}<br>one<br>two<br>```<br>. . .<br>> [!TIP]<br>> So";
