@@ -1187,6 +1187,13 @@ fn fonts_and_the_sheets_of_a_program_need_not_be_read() {
 }
 
 #[test]
+fn what_bootstrap_hides_is_known_without_reading_it() {
+    let link = "<link rel=stylesheet href=https://cdn.example/css/bootstrap.min.css>";
+    let slide = "<section>Public <i class=d-none>SECRET</i></section>";
+    check_private("a.html", &format!("{link}{slide}"));
+}
+
+#[test]
 fn style_sheets_are_found_where_their_programs_look() {
     let rule = ".gone { display: none }";
     let theme = format!("/* @theme uni */ {rule}");

@@ -24,6 +24,11 @@ const PROGRAM_FOLDERS: &str = "plugin remark-css highlight highlight.js highligh
 const FONT_WORDS: &str = "font fonts fontawesome fontsource fontshare webfont webfonts typekit \
     rsms icons academicons katex mathjax";
 
+/// Stands in for Bootstrap, which the tables from R and Python load from the web.
+const BOOTSTRAP_RULES: &str = ".d-none, .d-sm-none, .d-md-none, .d-lg-none, .d-xl-none, .invisible, \
+    .hidden, .hide, .visually-hidden, .sr-only, .text-hide, .collapse, .modal { display: none } \
+    .collapse.show, .collapse.in { display: block }";
+
 /// Reads the style sheets of a deck.
 pub struct SheetReader<'r> {
     pub host: &'r dyn Host,
@@ -56,6 +61,7 @@ impl SheetReader<'_> {
             Some(_) => self
                 .unread
                 .insert(format!("`{url}` (one sheet can import {IMPORTS_MAX})")),
+            None if url.ends_with("/bootstrap.min.css") => return BOOTSTRAP_RULES.to_string(),
             None if hides_nothing(url) => return String::new(),
             None => self.unread.insert(format!("`{url}`")),
         };
