@@ -1548,3 +1548,11 @@ fn the_foot_of_a_table_comes_last() {
         import(format!("{head}{body}{foot}"))
     );
 }
+
+#[test]
+fn text_after_a_label_of_notes_becomes_notes() {
+    let text = "---\nmarp: true\n---\n# A\n\n---\n\n## B\n\nShown\n\n**Speaker notes:** Classified";
+    let row = table("a.md", text);
+    assert!(row.contains("\t**Speaker notes:** Classified"), "{row}");
+    assert!(row.contains("Shown"), "{row}");
+}

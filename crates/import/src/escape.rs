@@ -56,8 +56,6 @@ pub fn escape_line_start(line: &str) -> String {
         format!("{digits}\\{rest}")
     } else if line.starts_with(['#', '>', '-', '+', '=', ':', '%', '^']) || line == PAUSE {
         format!("\\{line}")
-    } else if starts_with_any(&line.to_lowercase(), &["note:", "notes:"]) {
-        format!("**{}", line.replacen(':', "**:", 1))
     } else {
         line.to_string()
     }

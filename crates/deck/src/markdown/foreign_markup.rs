@@ -39,6 +39,9 @@ const DOUBTFUL_CLASSES: [&str; 8] = [
     "speaker",
 ];
 
+/// What an error calls a line after which all text may be for the speaker.
+pub const START_OF_NOTES: &str = "the start of speaker notes";
+
 /// The hint for a text that seems to be meant for the speaker.
 pub(crate) const MOVE_NOTES_HINT: &str = "if it is for the speaker, move it to the `notes` column";
 const LABEL_HINT: &str = "if it is for the speaker, move it to the `notes` column; if it is for \
@@ -135,7 +138,7 @@ pub(crate) fn detect_unsupported_line_markup(text: &str, start: usize) -> Option
 
     let range = start..start + line.len();
     let private = match line {
-        "???" if has_more() => Some(("the start of speaker notes", COMMENT_HINT)),
+        "???" if has_more() => Some((START_OF_NOTES, COMMENT_HINT)),
         "exclude: true" | "hide: true" | "disabled: true" => Some(("a hidden slide", HIDE_HINT)),
         _ if begins(&["% of "]) => None,
         _ if begins(&["% ", "%%", "^ ", "[//]:", "[comment]:"]) => {
@@ -255,11 +258,10 @@ fn detect_inline_markup_at(text: &str, offset: usize) -> Option<ForeignMarkup> {
     }
 
     if let Some(length) = measure_notes_label(before, rest) {
-        let meaning = "the start of speaker notes";
         return Some(report_markup(
             offset..offset + length,
             Severity::Error,
-            meaning,
+            START_OF_NOTES,
             LABEL_HINT,
         ));
     }

@@ -19,7 +19,7 @@ mod css_allowed;
 mod css_blocks;
 mod delimiters;
 pub(crate) mod filler;
-pub(crate) mod foreign_markup;
+pub mod foreign_markup;
 mod html_cleanup;
 mod html_hidden;
 mod html_source;

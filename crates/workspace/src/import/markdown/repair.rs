@@ -4,6 +4,7 @@
 //! removed. A cell gives up more of its markup the more rounds have failed: see [`Repair`].
 
 use crate::import::markdown::serialize::{Column, SlideTable, write_setting, write_settings};
+use deck::markdown::foreign_markup::START_OF_NOTES;
 use diagnostic::{Diagnostic, Severity};
 use generator::site::{self, Inputs};
 use importer::{Deck, Slide, escape_line};
@@ -152,6 +153,14 @@ fn repair_cell(deck: &mut Deck, table: &SlideTable, error: &Diagnostic, repair: 
     let error_line = before_error.matches('\n').count();
 
     let slide = &mut deck.slides[position.slide];
+    // Showing such a line as plain text would publish the notes.
+    if matches!(position.column, Column::Subtitle) && error.message.contains(START_OF_NOTES) {
+        let above = slide.text.split_inclusive('\n').take(error_line);
+        let notes = slide.text.split_off(above.map(str::len).sum());
+        slide.notes = [notes.trim(), &slide.notes].join("\n\n").trim().to_string();
+        let loss = "text that looks like speaker notes was moved to the notes";
+        return record_once(&mut slide.losses, loss.to_string());
+    }
     let cell = match position.column {
         Column::Title => &mut slide.title,
         Column::Subtitle => &mut slide.text,
