@@ -121,9 +121,10 @@ pub enum Command {
         #[arg(long, value_name = "SHEETS", conflicts_with_all = ["print", "scene"],
             value_parser = clap::value_parser!(u16).range(1..=i64::from(SHEETS_MAX)))]
         exam: Option<u16>,
-        /// The random seed for `--exam`; the same seed gives the same sheets
-        #[arg(long, value_name = "NUMBER", requires = "exam", default_value = "1")]
-        seed: u32,
+        /// The seed for `--exam`; the same seed gives the same sheets [default: a random one,
+        /// which is printed on the answer key]
+        #[arg(long, value_name = "NUMBER", requires = "exam")]
+        seed: Option<u32>,
         /// With `--print screen`, export only this scene's slide
         #[arg(long, value_name = "NAME")]
         scene: Option<String>,
@@ -141,8 +142,11 @@ pub enum Command {
         /// Use this translation of the deck
         #[arg(long)]
         language: Option<String>,
-        /// Leave out the speaker notes
+        /// Include speaker notes
         #[arg(long)]
+        notes: bool,
+        /// Leave out the speaker notes, which is the default
+        #[arg(long, hide = true, conflicts_with = "notes")]
         no_notes: bool,
     },
     /// Save a slide as a PNG image (needs Chromium, Chrome or Edge)
@@ -353,7 +357,7 @@ pub struct WatchOptions {
     /// Poll for changes, for file systems that do not report them
     #[arg(long)]
     pub poll: bool,
-    /// Include speaker notes, for the presenter view and for printing
+    /// Write speaker notes to the output folder, too; the served presenter view always has them
     #[arg(long)]
     pub notes: bool,
 }

@@ -16,6 +16,11 @@ use generator::site::{self, BuildOptions, DeckReader, Inputs, Site};
 use std::path::Path;
 use std::time::{Duration, Instant};
 
+/// How to get the speaker notes from most commands.
+pub const NOTES_HINT: &str = "`--notes` includes them";
+/// How to get them from `synod pdf`.
+pub const PRINT_NOTES_HINT: &str = "`--print notes` prints them";
+
 /// Reads a deck from disk, builds it, and writes its pages. This is what `cargo run` does.
 pub fn build_and_write_deck(options: &Options, mut extras: BuildOptions) -> Result<(), Failure> {
     let started = Instant::now();
@@ -31,7 +36,20 @@ pub fn build_and_write_deck(options: &Options, mut extras: BuildOptions) -> Resu
     render::previews::add_link_preview_images(options, &mut site, true)?;
 
     let changes = write_site(options, &site)?;
+    report_omitted_notes(options, site.omits_notes(), NOTES_HINT)?;
     print_build_summary(options, &site, &changes, started.elapsed())
+}
+
+/// Says that the speaker notes are left out if they are, with a `hint` on how to get them.
+pub fn report_omitted_notes(
+    options: &Options,
+    are_omitted: bool,
+    hint: &str,
+) -> Result<(), Failure> {
+    match are_omitted {
+        true => print_unless_quiet(options, &format!("speaker notes are left out; {hint}\n")),
+        false => Ok(()),
+    }
 }
 
 /// Writes the pages of a deck to its output folder, and warns about those that somebody has edited.
@@ -175,38 +193,15 @@ pub fn format_changed_files(options: &Options, changes: &OutputChanges) -> Strin
     text
 }
 
-/// Warns about pages that somebody has edited: some have been replaced, and some have been kept
-/// although they are no longer part of the deck.
+/// Warns about the pages that have been replaced although somebody had edited them.
 fn warn_about_edited_pages(options: &Options, changes: &OutputChanges) {
-    let OutputChanges { edited, kept, .. } = changes;
-    let path = |name: &String| options.out.join(name).shown();
-
-    let mut warnings = Vec::new();
-    if let Some(first) = edited.first() {
-        let (path, more) = (path(first), fs::output::and_n_more_suffix(edited.len()));
-        warnings.push(format!(
+    if let Some(first) = changes.edited.first() {
+        let path = options.out.join(first).shown();
+        let more = fs::output::and_n_more_suffix(changes.edited.len());
+        let warning = format!(
             "`{path}` was edited after Synod wrote it, and has been overwritten{more}; to \
              keep a change, make it in the deck or its templates"
-        ));
+        );
+        print_warning(options, &warning);
     }
-
-    warnings.extend(kept.iter().map(|name| {
-        let path = path(name);
-        format!(
-            "`{path}` is no longer part of the deck, but was kept because it has been edited; \
-             delete it if you do not need it"
-        )
-    }));
-
-    warnings.extend(changes.unlisted.iter().map(|name| {
-        let path = path(name);
-        format!(
-            "`{path}` is not part of the deck, but was kept because its folder lacked the list \
-             `.synod`; delete it if it is an old slide"
-        )
-    }));
-
-    warnings
-        .iter()
-        .for_each(|warning| print_warning(options, warning));
 }

@@ -84,6 +84,9 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
     {
         return report_and_get_exit_code(Err(failure));
     }
+    if subcommand.export_files().is_some() {
+        fs::temporary::remove_folders_on_interrupt();
+    }
     if was_started_by_double_click(options) {
         return report_and_get_exit_code(commands::welcome::serve_welcome_page(options, &lessons));
     }
@@ -167,7 +170,7 @@ fn run_subcommand(
         } => {
             let exam = generator::site::exam::Exam {
                 n_sheets: n_sheets.into(),
-                seed,
+                seed: seed.map_or_else(render::exam::draw_seed, Ok)?,
                 language: language.as_deref(),
             };
             render::exam::print_exam(options, files.file, exam)
@@ -183,10 +186,11 @@ fn run_subcommand(
             files,
             scene,
             language,
-            no_notes,
+            notes,
+            ..
         } => {
             let format = ScreenFormat::PowerPoint;
-            export_for_screen(options, files.file, format, [scene, language], !no_notes)
+            export_for_screen(options, files.file, format, [scene, language], notes)
         }
         Command::Import { file, dir, slide } => import_lecture(options, &file, dir, slide),
         Command::Translate { language } => add_missing_translation_rows(options, &language),

@@ -345,12 +345,12 @@ fn only_files_that_are_as_synod_wrote_them_are_removed() {
     )
     .expect("written");
     let output = run_synod(folder.path(), &[]);
-    let (out, err) = stdout_and_stderr(&output);
-    assert!(out.contains("6 files written, 0 removed"), "{out}");
-    for name in ["1.html", "CNAME"] {
-        let warning = format!("warning: `dist/{name}` is no longer part of the deck, but was kept");
-        assert!(err.contains(&warning), "{err}");
-    }
+    let (_, err) = stdout_and_stderr(&output);
+    assert_eq!(output.status.code(), Some(3), "{err}");
+    assert!(
+        err.contains("public: `dist/1.html`, `dist/CNAME`;"),
+        "{err}"
+    );
     assert_eq!(fs::read_to_string(dist.join("1.html")).ok(), Some(edited));
     assert_eq!(
         fs::read_to_string(dist.join("CNAME")).ok().as_deref(),
@@ -412,7 +412,7 @@ fn list_file_names(folder: &Path) -> Vec<String> {
 }
 
 #[test]
-fn an_old_page_in_a_folder_without_its_list_gets_a_warning() {
+fn an_old_page_in_a_folder_without_its_list_fails_the_build() {
     let folder = create_temp_deck();
     run_synod(folder.path(), &[]);
     let dist = folder.path().join("dist");
@@ -422,7 +422,9 @@ fn an_old_page_in_a_folder_without_its_list_gets_a_warning() {
 
     let (_, err) = stdout_and_stderr(&run_synod(folder.path(), &[]));
     assert!(
-        err.contains("`dist/7.html` is not part of the deck"),
+        err.contains(
+            "error: what is no longer part of the slides would stay public: `dist/7.html`;"
+        ),
         "{err}"
     );
     assert!(

@@ -82,9 +82,19 @@ fn a_withdrawn_lesson_takes_only_its_own_files_along() {
     }
 
     let moved = "lessons = ['a=content']\n[moved]\n'd/1.html' = 'a/1.html'";
+    fs::write(folder.path().join("course.toml"), moved).expect("it can be written");
+    let (_, errors) = stdout_and_stderr(&run_synod(folder.path(), &["site"]));
+    assert!(
+        errors.contains("public: `dist/c/1.html`, `dist/copy`;"),
+        "{errors}"
+    );
+    assert_eq!(read(&folder, "dist/c/1.html"), "mine");
+    assert!(dist.join("copy/1.html").exists() && dist.join("b/1.html").exists());
+    fs::remove_file(dist.join("c/1.html")).expect("it is there");
+    fs::remove_dir_all(dist.join("copy")).expect("it is there");
+
     let said = rebuild(&folder, moved);
     assert!(said.contains("b: no longer in the site"), "{said}");
-    assert_eq!(said.matches("was kept").count(), 1, "{said}");
     let list = |name: &str| {
         let entries = fs::read_dir(dist.join(name))
             .into_iter()
@@ -95,15 +105,13 @@ fn a_withdrawn_lesson_takes_only_its_own_files_along() {
         names
     };
     assert!(!dist.join("b").exists() && dist.join("alone/1.html").exists());
-    assert!(said.contains("copy` holds a lesson") && dist.join("copy/1.html").exists());
-    assert_eq!(list("c"), [".synod", "1.html", "notes.txt"]);
+    assert_eq!(list("c"), ["notes.txt"]);
     assert_eq!(list("d"), ["1.html", "de"]);
     assert!(read(&folder, "dist/d/1.html").contains("url=../a/1.html"));
     assert!(!rebuild(&folder, moved).contains("no longer"));
 
     // A lesson that comes back replaces its redirects.
-    let said = rebuild(&folder, "lessons = ['a=content', 'c=content', 'd=content']");
-    assert!(said.contains("has been overwritten"), "{said}");
+    rebuild(&folder, "lessons = ['a=content', 'c=content', 'd=content']");
     assert!(read(&folder, "dist/d/de/1.html").contains("Zeh"));
     assert!(read(&folder, "dist/d/1.html").contains("<main"));
 }

@@ -31,7 +31,8 @@ export function openExportMenu(editor, anchor) {
 function listDocuments(editor) {
   if (IN_STUDIO) return [["PDF", () => print(editor), "Each slide with the steps of its story"]];
   return [
-    ["PowerPoint", () => download(editor, "pptx"), "One slide per sentence, with your notes"],
+    ["PowerPoint", () => download(editor, "pptx"), "One slide per sentence, without your notes"],
+    ["PowerPoint with notes", () => download(editor, "pptx notes"), "The same, for yourself"],
     ["PDF", () => download(editor, "pdf"), "One page per sentence, in the shape of a screen"],
     ["Exam sheets…", () => askForExam(editor), "Variants of the exercises, with an answer key"],
   ];
@@ -39,18 +40,19 @@ function listDocuments(editor) {
 
 /** @param {Editor} editor */
 function askForExam(editor) {
-  const number = { type: "number", min: "1", max: "5000", required: "" };
-  const [sheets, seed] = ["30", "1"].map((value) => make("input", { ...number, value }));
+  const number = { type: "number", min: "1" };
+  const sheets = make("input", { ...number, max: "5000", required: "", value: "30" });
+  const seed = make("input", { ...number, min: "0", max: "4294967295", placeholder: "Random" });
   const start = () => {
     if (!sheets.reportValidity() || !seed.reportValidity()) return;
     dialog.close();
-    download(editor, `exam ${sheets.valueAsNumber} ${seed.valueAsNumber}`);
+    download(editor, `exam ${sheets.valueAsNumber}${seed.value && ` ${seed.valueAsNumber}`}`);
   };
   const dialog = openDialog(
     "Exam sheets",
     hint("Every sheet has all exercises of this lesson. To leave one out, hide its slide."),
     labelled("Number of different sheets", sheets),
-    labelled("Exam number: the same number gives the same sheets again", seed),
+    labelled("To get earlier sheets again, the seed on their answer key", seed),
     make("p", { class: "actions" }, button("Download", start, { class: "main" })),
   );
 }

@@ -33,6 +33,7 @@
 //! stable.
 
 pub mod archive;
+mod comments;
 pub mod page;
 mod rules;
 pub mod site;

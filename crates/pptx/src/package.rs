@@ -84,13 +84,6 @@ pub fn is_unchanged(file: &[u8]) -> bool {
     check().unwrap_or(false)
 }
 
-/// Returns whether any slide of a PowerPoint file has speaker notes.
-pub fn has_notes(file: &[u8]) -> bool {
-    // An archive does not compress the names of its parts.
-    let folder = b"ppt/notesSlides/";
-    file.windows(folder.len()).any(|bytes| bytes == folder)
-}
-
 /// Returns the element with a checksum of all parts but the properties. The archive's own checksums
 /// stand for their contents, so nothing needs to be unpacked.
 fn identifier(archive: &mut ZipArchive<Cursor<&[u8]>>) -> io::Result<String> {

@@ -200,6 +200,18 @@ impl Translation {
         listed.map(|(_, translation)| translation.value.as_str())
     }
 
+    /// Returns each text of the table with its translation, which may be empty.
+    pub fn entries(&self) -> impl Iterator<Item = (&str, &str)> {
+        let texts = self.texts.iter();
+        texts.map(|(text, (_, translation))| (text.as_str(), translation.value.as_str()))
+    }
+
+    /// Returns whether a text has been looked up.
+    pub fn is_used(&self, text: &str) -> bool {
+        let used = self.used_keys.borrow();
+        used.contains(&normalize_for_lookup(text))
+    }
+
     /// Returns the distinct texts that were looked up and have no translation, sorted by
     /// `sort_key`.
     pub fn missing_translations<T: Ord>(

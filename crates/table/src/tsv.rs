@@ -111,6 +111,16 @@ impl Cell<'_> {
     }
 }
 
+/// Returns the line of a TSV file from which [`parse`] reads these cells.
+pub fn format_row<'a>(cells: impl IntoIterator<Item = &'a str>) -> String {
+    let format_cell = |text| match crate::apostrophe::escape_formula(text) {
+        text if text.contains(['\t', '\n', '"']) => format!("\"{}\"", text.replace('"', "\"\"")),
+        text => text.into_owned(),
+    };
+    let cells: Vec<String> = cells.into_iter().map(format_cell).collect();
+    cells.join("\t") + "\n"
+}
+
 /// How far [`Cell::subspan`] looks ahead in the source for the next character of the text.
 const LOOKAHEAD_MAX: usize = 8;
 

@@ -3,23 +3,23 @@
 
 use crate::cli::arguments::{DeckFolder, Options, SiteOptions};
 use crate::cli::build::{
-    build_and_report, commit_staged_output, describe_baking, format_changed_files,
-    print_if_build_failed, read_build_inputs, stage_site_files,
+    NOTES_HINT, build_and_report, commit_staged_output, describe_baking, format_changed_files,
+    print_if_build_failed, read_build_inputs, report_omitted_notes, stage_site_files,
 };
+use crate::cli::commands::source_archive::pack_public_source;
 use crate::cli::failure::Failure;
 use crate::cli::fs::course::read_course;
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
 use crate::cli::fs::locate;
-use crate::cli::fs::named_images::images_in_file;
+use crate::cli::fs::manifest::read_deck_manifest;
 use crate::cli::fs::output::{self, OutputChanges, OutputKind, StagedOutput};
 use crate::cli::fs::studio::read_studio_files;
-use crate::cli::fs::withdrawn::find_stray_lessons;
+use crate::cli::fs::withdrawn::{find_stray_lessons, refuse_leftovers};
 use crate::cli::render::previews;
 use crate::cli::render::screen::{ScreenFormat, render_page_of_built_deck};
 use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet, print_warning};
-use deck::image;
 use diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun};
 use generator::archive::{self, Files};
 use generator::page::context::Card;
@@ -31,11 +31,8 @@ use generator::site::front_page::build_front_page;
 use generator::site::read::files::translation_languages;
 use generator::site::screen::Selection;
 use generator::site::{BuildOptions, DeckReader, Folder, Inputs, Site};
-use std::collections::BTreeMap;
-use std::env;
 use std::path::Path;
 use std::time::Instant;
-use workspace::deck_files::to_project_files;
 
 /// The title of a site that has none.
 const DEFAULT_TITLE: &str = "Lessons";
@@ -57,8 +54,17 @@ struct BuiltSite {
     front: Site,
 }
 
-/// Builds the course in memory, with the files of each lesson below its name.
-pub fn build_course_as_one_site(options: &Options, notes: bool) -> Result<Site, Failure> {
+/// A site whose files are ready to be moved into place.
+struct StagedSite {
+    front: StagedOutput,
+    decks: Vec<StagedOutput>,
+    /// The lessons to remove: the name of each, with the options for its folder.
+    withdrawn: Vec<(String, Options, StagedOutput)>,
+}
+
+/// Builds the course in memory, with the files of each lesson below its name. Also returns whether
+/// speaker notes are left out.
+pub fn build_course_as_one_site(options: &Options, notes: bool) -> Result<(Site, bool), Failure> {
     let site = SiteOptions {
         notes,
         ..SiteOptions::default()
@@ -69,7 +75,7 @@ pub fn build_course_as_one_site(options: &Options, notes: bool) -> Result<Site, 
         let files = files.map(|(path, file)| (format!("{}/{path}", deck.name), file.clone()));
         built.front.files.extend(files);
     }
-    Ok(built.front)
+    Ok((built.front, built.sites.iter().any(Site::omits_notes)))
 }
 
 fn build_in_memory(
@@ -162,25 +168,14 @@ pub fn build_multi_deck_site(options: &Options, site: &SiteOptions) -> Result<()
         previews::add_link_preview_images(deck_options, site, true)?;
     }
 
-    // The folder around the others comes first, so that two commands that build the same decks in a
-    // different order cannot wait for each other.
-    let mut staged_front = stage_site_files(options, &front)?;
-    // A lesson that is back has replaced the redirects from its pages.
-    staged_front.spare_files(|path| {
-        let (folder, page) = path.split_once('/').unwrap_or_default();
-        let mut lessons = decks.iter().zip(&sites);
-        lessons.any(|(deck, site)| deck.name == folder && site.all_files().contains_key(page))
-    });
-    let withdrawn = stage_withdrawals(options, &deck_options, &front)?;
-    let staged = deck_options
-        .iter()
-        .zip(&sites)
-        .map(|(deck_options, site)| stage_site_files(deck_options, site))
-        .collect::<Result<Vec<_>, Failure>>()?;
+    let staged = stage_site(options, &decks, &deck_options, &sites, &front)?;
 
     let mut text = String::new();
-    for (((deck, deck_options), site), staged) in
-        decks.iter().zip(&deck_options).zip(&sites).zip(staged)
+    for (((deck, deck_options), site), staged) in decks
+        .iter()
+        .zip(&deck_options)
+        .zip(&sites)
+        .zip(staged.decks)
     {
         let changes = commit_staged_output(deck_options, staged)?;
         text.push_str(&format_changed_files(deck_options, &changes));
@@ -189,28 +184,22 @@ pub fn build_multi_deck_site(options: &Options, site: &SiteOptions) -> Result<()
             deck.name,
             format_build_summary(site, &changes)
         ));
-        if site.card.change {
-            text.push_str(&format!(
-                "  {SOURCE_ARCHIVE} is public, with your notes, hidden slides and solutions\n"
-            ));
-        }
     }
     if let Some(files) = studio {
         write_studio(options, &files)?;
     }
     // The front page comes last, so that it never links to a deck that is not there yet.
-    let changes = commit_staged_output(options, staged_front)?;
+    let changes = commit_staged_output(options, staged.front)?;
     text.push_str(&format_changed_files(options, &changes));
-    for (name, lesson_options, staged) in withdrawn {
+    for (name, lesson_options, staged) in staged.withdrawn {
         let changes = commit_staged_output(&lesson_options, staged)?;
-        if changes.kept.is_empty() {
-            output::remove_manifest_and_empty_folder(&lesson_options.out)?;
-        }
+        output::remove_manifest_and_empty_folder(&lesson_options.out)?;
         text.push_str(&format_changed_files(&lesson_options, &changes));
         let files = format_count_with_noun(changes.removed.len(), "file");
         text.push_str(&format!("{name}: no longer in the site, {files} removed\n"));
     }
 
+    report_omitted_notes(options, sites.iter().any(Site::omits_notes), NOTES_HINT)?;
     let (n_decks, out) = (
         format_count_with_noun(decks.len(), "deck"),
         options.out.shown(),
@@ -219,33 +208,54 @@ pub fn build_multi_deck_site(options: &Options, site: &SiteOptions) -> Result<()
     print_unless_quiet(options, &format!("{text}{n_decks} in {out}, {ms:.1} ms\n"))
 }
 
-/// Prepares to remove the lessons that an earlier build has published, and that are not among
-/// `decks`. Returns the name of each, with the options for its folder.
-fn stage_withdrawals(
+/// Writes the drafts of a whole site. Fails if any of its folders has files that must not stay.
+fn stage_site(
     options: &Options,
-    decks: &[Options],
+    decks: &[DeckFolder],
+    deck_options: &[Options],
+    sites: &[Site],
     front: &Site,
-) -> Result<Vec<(String, Options, StagedOutput)>, Failure> {
-    let current: Vec<&Path> = decks.iter().map(|it| it.out.as_path()).collect();
-    let stage = |name: String| {
+) -> Result<StagedSite, Failure> {
+    // The folder around the others comes first, so that two commands that build the same decks in a
+    // different order cannot wait for each other.
+    let mut staged_front = stage_site_files(options, front)?;
+    let earlier_front = read_deck_manifest(&options.out);
+    // A lesson that is back has replaced the redirects from its pages.
+    staged_front.spare_files(|path| {
+        let (folder, page) = path.split_once('/').unwrap_or_default();
+        let mut lessons = decks.iter().zip(sites);
+        lessons.any(|(deck, site)| deck.name == folder && site.all_files().contains_key(page))
+    });
+
+    let current: Vec<&Path> = deck_options.iter().map(|deck| deck.out.as_path()).collect();
+    let strays = find_stray_lessons(&options.out, &current);
+    let mut withdrawn = Vec::new();
+    for name in strays.withdrawn {
         let mut options = options.clone();
         options.out.push(&name);
         let mut staged = stage_site_files(&options, &Site::default())?;
         // Some of its pages may become redirects.
         staged.spare_files(|page| front.files.contains_key(&format!("{name}/{page}")));
-        staged.remember_kept_files();
-        Ok((name, options, staged))
-    };
-    let strays = find_stray_lessons(&options.out, &current);
-    for name in strays.unknown {
-        let folder = options.out.join(name);
-        let warning = format!(
-            "`{}` holds a lesson that is not in this site; delete it unless it should be public",
-            folder.shown()
-        );
-        print_warning(options, &warning);
+        withdrawn.push((name, options, staged));
     }
-    strays.withdrawn.into_iter().map(stage).collect()
+
+    let mut staged = Vec::new();
+    for ((deck, options), site) in decks.iter().zip(deck_options).zip(sites) {
+        let mut lesson = stage_site_files(options, site)?;
+        // The other redirects from its absence are removed with the files of the front page.
+        lesson.spare_files(|page| earlier_front.has_file(&format!("{}/{page}", deck.name)));
+        staged.push(lesson);
+    }
+
+    let outputs = withdrawn.iter().map(|(_, _, staged)| staged);
+    let outputs = outputs.chain(&staged).chain([&staged_front]);
+    let unknown = strays.unknown.iter().map(|name| options.out.join(name));
+    refuse_leftovers(unknown.chain(outputs.flat_map(StagedOutput::leftovers)))?;
+    Ok(StagedSite {
+        front: staged_front,
+        decks: staged,
+        withdrawn,
+    })
 }
 
 fn write_studio(options: &Options, files: &Files) -> Result<(), Failure> {
@@ -359,8 +369,7 @@ fn add_downloads(options: &Options, inputs: &Inputs, site: &mut Site) -> Result<
         };
         let page = render_page_of_built_deck(options, inputs.clone(), site, selection)?;
         let name = format!("{stem}.{}", format.extension());
-        // The output folder may not exist yet, and must not appear if this fails.
-        let file = format.convert(&page, &env::temp_dir().join(&name))?;
+        let file = format.convert(&page)?;
         site.files.insert(name.clone(), file.into());
         site.card.downloads.push((format.label(), name));
     }
@@ -377,29 +386,11 @@ fn build_deck_for_publishing(
     files::save_search_cache(&options.content, &inputs.checks, &site.checks);
 
     if site.card.change {
-        let mut public = inputs.clone();
-        remove_unused_images_and_stubs(&mut public.content.files);
-        let archive = archive::pack(
-            &archive::folder_name_for_title(&site.title),
-            &to_project_files(&public),
-        )
-        .map_err(|error| Failure::System(error.to_string()))?;
+        let archive = pack_public_source(options, inputs, &site)?;
         site.files
             .insert(SOURCE_ARCHIVE.to_string(), archive.into());
     }
     Ok(site)
-}
-
-/// Removes what a deck does not need, because `lesson.zip` is public: the images that no text
-/// names, such as the solutions of an exam, and the empty stand-ins for files that were not read.
-fn remove_unused_images_and_stubs(files: &mut BTreeMap<String, Vec<u8>>) {
-    let names = files.keys().flat_map(|path| images_in_file(path, files));
-    let used: Vec<String> = names
-        .filter_map(|name| image::look_up_image(&name, files).cloned())
-        .collect();
-    files.retain(|path, bytes| {
-        !bytes.is_empty() && (!image::has_image_extension(path) || used.contains(path))
-    });
 }
 
 /// Warns about the templates that run scripts on the same website as the studio.
@@ -421,20 +412,6 @@ fn warn_about_scripts_beside_studio(templates: &Folder) -> Diagnostics {
 #[cfg(test)]
 mod tests {
     use generator::site::Folder;
-
-    #[test]
-    fn only_the_files_that_a_deck_uses_are_public() {
-        let files = [
-            ("a/b/exam.png", "x"),
-            ("a/b/my figure.png", "x"),
-            ("exam.png", "x"),
-            ("slides.tsv", "text\n![x](a/b/my%20figure.png)"),
-            ("todo.txt", ""),
-        ];
-        let mut files = files.map(|(path, text)| (path.into(), text.into())).into();
-        super::remove_unused_images_and_stubs(&mut files);
-        assert!(files.keys().eq(["a/b/my figure.png", "slides.tsv"]));
-    }
 
     #[test]
     fn scripts_beside_the_studio_are_reported_but_themes_are_not() {

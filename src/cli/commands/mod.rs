@@ -7,6 +7,7 @@ pub(crate) mod grade;
 pub(crate) mod import;
 pub(crate) mod new_deck;
 pub(crate) mod record_story;
+mod source_archive;
 pub(crate) mod tell;
 pub(crate) mod theme;
 pub(crate) mod trace;

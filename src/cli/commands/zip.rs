@@ -1,7 +1,9 @@
 //! Packs a deck or a course into an archive, without touching the output folder.
 
 use crate::cli::arguments::Options;
-use crate::cli::build::{build_and_report, check_safe_to_overwrite, read_build_inputs};
+use crate::cli::build::{
+    NOTES_HINT, build_and_report, check_safe_to_overwrite, read_build_inputs, report_omitted_notes,
+};
 use crate::cli::commands::build_site::build_course_as_one_site;
 use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
@@ -25,9 +27,13 @@ pub fn zip_deck_or_course(
     notes: bool,
 ) -> Result<(), Failure> {
     let date = read_source_date()?;
-    let site = match is_course || is_course_folder(options) {
+    let (site, omits_notes) = match is_course || is_course_folder(options) {
         true => build_course_as_one_site(options, notes)?,
-        false => build_deck(options, notes)?,
+        false => {
+            let site = build_deck(options, notes)?;
+            let omits_notes = site.omits_notes();
+            (site, omits_notes)
+        }
     };
 
     let folder = archive::folder_name_for_title(&site.title);
@@ -41,6 +47,7 @@ pub fn zip_deck_or_course(
 
     check_safe_to_overwrite(&file, "an archive", archive::is_synod_archive)?;
     disk::write_atomically(&file, &bytes)?;
+    report_omitted_notes(options, omits_notes, NOTES_HINT)?;
 
     // The archive also contains the guide.
     let n_files = format_count_with_noun(site.all_files().len() + 1, "file");

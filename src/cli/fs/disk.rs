@@ -3,6 +3,7 @@
 //! Only regular files are read: reading a pipe could block forever, and a device may be endless.
 
 use crate::cli::failure::Failure;
+use crate::cli::fs::temporary;
 use crate::cli::terminal::paths::ShownPath;
 use diagnostic::format_thousands;
 use std::fs::{self, Metadata, OpenOptions, Permissions};
@@ -220,10 +221,9 @@ pub fn resolve_symlinks(path: &Path) -> Result<PathBuf, Failure> {
 /// Creates a temporary folder inside `folder`, in which files are written as drafts before they are
 /// moved into place. It is removed when it is dropped.
 pub fn create_staging_folder(folder: &Path) -> io::Result<TempDir> {
-    let drafts = tempfile::Builder::new()
-        .prefix(STAGING_AFFIXES.0)
-        .suffix(STAGING_AFFIXES.1)
-        .tempdir_in(folder);
+    let mut builder = tempfile::Builder::new();
+    builder.prefix(STAGING_AFFIXES.0).suffix(STAGING_AFFIXES.1);
+    let drafts = temporary::create_folder(&builder, folder);
 
     // The whole error contains the name of the draft, which would mean nothing to the user.
     drafts.map_err(|error| error.kind().into())

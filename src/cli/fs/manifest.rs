@@ -2,8 +2,23 @@
 //! Each other line holds the checksum of a file's contents, and its name, or names the table of
 //! slides. Earlier versions skip that line.
 
+use crate::cli::fs::disk;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
+use std::path::Path;
+
+/// The name of the manifest in the folder of a deck's pages.
+pub const DECK_MANIFEST: &str = ".synod";
+
+/// The texts by which we recognize our own files if there is no manifest: pages, archives of decks,
+/// PDF files, TLA+ modules, and their configurations.
+const GENERATOR_MARKS: [&str; 5] = [
+    "<meta name=\"generator\" content=\"Synod\">",
+    "/content/deck.toml",
+    "\n<!-- synod picture ",
+    "\\* Written by `synod export",
+    "\\* search ",
+];
 
 /// The start of the first line. Manifests of format 1 have no such line, and the oldest of them
 /// have the size of each file between its hash and its name.
@@ -95,12 +110,6 @@ impl Manifest {
         self.with_entries(self.entries.union(&other.entries))
     }
 
-    /// Returns the entries of the files with these names.
-    pub fn only_files(&self, names: &[String]) -> Manifest {
-        let entries = self.entries.iter().filter(|(name, _)| names.contains(name));
-        self.with_entries(entries)
-    }
-
     /// Returns the manifest without the files whose names are also in the other one.
     pub fn without_files_in(&self, other: &Manifest) -> Manifest {
         let others = other.file_names();
@@ -117,6 +126,28 @@ impl Manifest {
             table: self.table.clone(),
         }
     }
+}
+
+/// Reads the manifest of the deck in a folder. One that cannot be read counts as empty.
+pub fn read_deck_manifest(folder: &Path) -> Manifest {
+    let bytes = disk::read_non_symlink_file(&folder.join(DECK_MANIFEST));
+    let bytes = bytes.ok().flatten().unwrap_or_default();
+    Manifest::parse(&String::from_utf8_lossy(&bytes))
+}
+
+/// Returns whether the contents of a file show that Synod wrote it.
+pub fn has_generator_mark(bytes: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(bytes);
+    let [page, archive, document, module, configuration] = GENERATOR_MARKS;
+    // Every ZIP file begins with `PK`, and stores the names of its files uncompressed.
+    let is_archive = text.starts_with("PK") && text.contains(archive);
+    let is_download =
+        text.starts_with("%PDF") && text.contains(document) || pptx::package::is_unchanged(bytes);
+    text.contains(page)
+        || is_archive
+        || is_download
+        || text.contains(module)
+        || text.starts_with(configuration)
 }
 
 /// Parses the name and the checksum in a line. Returns `None` if the name leads out of the folder.

@@ -11,4 +11,5 @@ pub(crate) mod named_images;
 pub(crate) mod output;
 pub(crate) mod sibling_tables;
 pub(crate) mod studio;
+pub(crate) mod temporary;
 pub(crate) mod withdrawn;

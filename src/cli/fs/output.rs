@@ -13,7 +13,8 @@
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
 use crate::cli::fs::lock::lock_folder;
-use crate::cli::fs::manifest::Manifest;
+use crate::cli::fs::manifest::{DECK_MANIFEST, Manifest, has_generator_mark, read_deck_manifest};
+use crate::cli::fs::withdrawn;
 use crate::cli::terminal::paths::ShownPath;
 use same_file::Handle;
 use std::borrow::Cow;
@@ -22,16 +23,6 @@ use std::fs;
 use std::io;
 use std::path::{Component, Path, PathBuf};
 use tempfile::TempDir;
-
-/// The texts by which we recognize our own files if there is no manifest: pages, archives of decks,
-/// PDF files, TLA+ modules, and their configurations.
-const GENERATOR_MARKS: [&str; 5] = [
-    "<meta name=\"generator\" content=\"Synod\">",
-    "/content/deck.toml",
-    "\n<!-- synod picture ",
-    "\\* Written by `synod export",
-    "\\* search ",
-];
 
 /// The note on a failure that happens before the first change.
 const UNCHANGED: &str = "nothing was changed";
@@ -53,7 +44,7 @@ impl OutputKind {
     /// Returns the name of the manifest in the folder.
     fn manifest_name(self) -> &'static str {
         match self {
-            OutputKind::Deck => ".synod",
+            OutputKind::Deck => DECK_MANIFEST,
             OutputKind::Export => ".synod-export",
         }
     }
@@ -68,28 +59,8 @@ pub struct OutputChanges {
     pub edited: Vec<String>,
     /// Files that Synod wrote earlier and that are no longer needed.
     pub removed: Vec<String>,
-    /// Files that are no longer needed but are kept, because somebody has edited them.
-    pub kept: Vec<String>,
-    /// Pages that Synod has written and the deck does not have, in a folder without a manifest.
-    pub unlisted: Vec<String>,
     /// The other table whose pages were in the folder.
     pub replaced_table: Option<String>,
-}
-
-impl OutputChanges {
-    /// Marks the files that are no longer part of a deck as removed, or as kept if they were
-    /// edited.
-    fn classify_stale_files(&mut self, folder: &Path, earlier: &Manifest, stale: &Manifest) {
-        for name in stale.file_names() {
-            match read_without_following_links(folder, name) {
-                Ok(None) => {}
-                Ok(Some(existing)) if earlier.has_file_with_contents(name, &existing) => {
-                    self.removed.push(name.to_string());
-                }
-                _ => self.kept.push(name.to_string()),
-            }
-        }
-    }
 }
 
 /// Files that are ready to be moved to their folder.
@@ -101,6 +72,9 @@ pub struct StagedOutput {
     purpose: OutputKind,
     /// The manifests before and after the command.
     manifests: [Manifest; 2],
+    /// Files that the deck no longer has, and that may hold somebody's work: they have been edited,
+    /// or the manifest does not list them.
+    leftovers: Vec<String>,
     drafts: TempDir,
     _lock: Option<Handle>,
 }
@@ -135,6 +109,7 @@ impl StagedOutput {
             is_new,
             purpose,
             manifests: [earlier, Manifest::default()],
+            leftovers: Vec::new(),
             drafts,
             _lock: lock,
         };
@@ -197,15 +172,27 @@ impl StagedOutput {
     fn plan_leftover_files(&mut self) {
         let [earlier, next] = &mut self.manifests;
         let others = earlier.without_files_in(next);
-        if self.purpose == OutputKind::Deck && earlier.file_names().is_empty() {
-            self.changes.unlisted = list_unlisted_pages(&self.folder, next);
+        if self.purpose == OutputKind::Export {
+            *next = others.union(next);
+            return;
         }
-        match self.purpose {
-            OutputKind::Export => *next = others.union(next),
-            OutputKind::Deck => self
-                .changes
-                .classify_stale_files(&self.folder, earlier, &others),
+
+        for name in others.file_names() {
+            match read_without_following_links(&self.folder, name) {
+                Ok(None) => {}
+                Ok(Some(existing)) if earlier.has_file_with_contents(name, &existing) => {
+                    self.changes.removed.push(name.to_string());
+                }
+                _ => self.leftovers.push(name.to_string()),
+            }
         }
+        let unlisted = withdrawn::list_unlisted_files(&self.folder, earlier, next);
+        self.leftovers.extend(unlisted);
+    }
+
+    /// Returns the files that must not stay public, and that only their owner may remove.
+    pub fn leftovers(&self) -> impl Iterator<Item = PathBuf> {
+        self.leftovers.iter().map(|name| self.folder.join(name))
     }
 
     /// Records the table from which the pages are built.
@@ -218,14 +205,7 @@ impl StagedOutput {
     /// Leaves the earlier files alone that another output replaces in the meantime.
     pub fn spare_files(&mut self, is_replaced: impl Fn(&str) -> bool) {
         self.changes.removed.retain(|name| !is_replaced(name));
-        self.changes.kept.retain(|name| !is_replaced(name));
-        self.changes.unlisted.retain(|name| !is_replaced(name));
-    }
-
-    /// Leaves the edited files in the manifest, so that a build that replaces them later says so.
-    pub fn remember_kept_files(&mut self) {
-        let [earlier, next] = &mut self.manifests;
-        *next = next.union(&earlier.only_files(&self.changes.kept));
+        self.leftovers.retain(|name| !is_replaced(name));
     }
 
     /// Makes the folders inside the folder. The pages of a translation have one of their own.
@@ -241,6 +221,7 @@ impl StagedOutput {
 
     /// Moves the files to their final paths, and removes those that are no longer needed.
     pub fn move_into_place(self) -> Result<OutputChanges, Failure> {
+        withdrawn::refuse_leftovers(self.leftovers())?;
         let suggest_retry = |failure: Failure| {
             failure.with_note("then run the command again to finish writing the output")
         };
@@ -309,33 +290,6 @@ impl StagedOutput {
     }
 }
 
-/// Lists the pages by Synod that `next` does not have, in the folders that it writes to. Without a
-/// manifest, nobody knows whether they have been edited or put there on purpose, so they stay.
-fn list_unlisted_pages(folder: &Path, next: &Manifest) -> Vec<String> {
-    let names = next.file_names().into_iter();
-    let prefixes = names.map(|name| &name[..name.rfind('/').map_or(0, |slash| slash + 1)]);
-
-    let mut pages = Vec::new();
-    for prefix in prefixes.collect::<BTreeSet<&str>>() {
-        for entry in fs::read_dir(folder.join(prefix))
-            .into_iter()
-            .flatten()
-            .flatten()
-        {
-            let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
-            if name.ends_with(".html")
-                && !next.has_file(&name)
-                && let Ok(Some(bytes)) = read_without_following_links(folder, &name)
-                && has_generator_mark(&bytes)
-            {
-                pages.push(name);
-            }
-        }
-    }
-    pages.sort();
-    pages
-}
-
 /// Fails if a command would replace files that somebody else wrote.
 fn refuse_to_overwrite_foreign_files(foreign: &[PathBuf]) -> Result<(), Failure> {
     let Some(first) = foreign.first() else {
@@ -366,33 +320,11 @@ pub fn has_single_file_deck(folder: &Path) -> bool {
     read_deck_manifest(folder).has_file(SINGLE_FILE) && folder.join(SINGLE_FILE).exists()
 }
 
-/// Reads the manifest of the deck in a folder. One that cannot be read counts as empty.
-pub fn read_deck_manifest(folder: &Path) -> Manifest {
-    let bytes = disk::read_non_symlink_file(&folder.join(OutputKind::Deck.manifest_name()));
-    let bytes = bytes.ok().flatten().unwrap_or_default();
-    Manifest::parse(&String::from_utf8_lossy(&bytes))
-}
-
 /// Removes the manifest of a deck whose files are gone, and its folder unless it has other files.
 pub fn remove_manifest_and_empty_folder(folder: &Path) -> Result<(), Failure> {
     disk::remove_with_retry(&folder.join(OutputKind::Deck.manifest_name()))?;
     let _ = fs::remove_dir(folder);
     Ok(())
-}
-
-/// Returns whether the contents of a file show that Synod wrote it.
-fn has_generator_mark(bytes: &[u8]) -> bool {
-    let text = String::from_utf8_lossy(bytes);
-    let [page, archive, document, module, configuration] = GENERATOR_MARKS;
-    // Every ZIP file begins with `PK`, and stores the names of its files uncompressed.
-    let is_archive = text.starts_with("PK") && text.contains(archive);
-    let is_download =
-        text.starts_with("%PDF") && text.contains(document) || pptx::package::is_unchanged(bytes);
-    text.contains(page)
-        || is_archive
-        || is_download
-        || text.contains(module)
-        || text.starts_with(configuration)
 }
 
 /// Returns the suffix for a message that names only the first of `n_files`.

@@ -2,7 +2,8 @@
 //! Synod has just made that page, and it loads nothing from elsewhere.
 
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk::{self, io_failure};
+use crate::cli::fs::disk::io_failure;
+use crate::cli::fs::temporary::create_private_folder;
 use crate::cli::render::pixels::Pixels;
 use crate::cli::terminal::paths::ShownPath;
 #[cfg(unix)]
@@ -124,8 +125,9 @@ const DOM: OutputFormat = OutputFormat {
 };
 
 impl Browser {
-    /// Finds a browser, and creates its temporary folder beside `output_file`.
-    pub fn find_installed(output_file: &Path) -> Result<Browser, Failure> {
+    /// Finds a browser, and creates its folder. That is not beside the deck, because a killed command
+    /// leaves it behind, and its pages may have speaker notes.
+    pub fn find_installed() -> Result<Browser, Failure> {
         let program = find_browser_executable().ok_or_else(|| {
             Failure::System(format!(
                 "this needs Chromium, Chrome or Edge, but none was found; install one, or set \
@@ -133,9 +135,9 @@ impl Browser {
             ))
         })?;
 
-        let parent = disk::parent_folder(output_file);
-        let folder = disk::create_staging_folder(parent)
-            .map_err(|error| io_failure("write", parent, &error))?;
+        let parent = std::env::temp_dir();
+        let folder = create_private_folder(&parent)
+            .map_err(|error| io_failure("write", &parent, &error.kind().into()))?;
         Ok(Browser {
             program,
             folder,
@@ -233,9 +235,8 @@ impl Browser {
     fn switch_to_unsandboxed_fallback(&mut self) -> Result<(), Failure> {
         self.is_confined = true;
 
-        let mut visible = tempfile::Builder::new();
         let home = std::env::home_dir().filter(|home| home.is_dir());
-        let Some(Ok(folder)) = home.map(|home| visible.prefix("synod-").tempdir_in(home)) else {
+        let Some(Ok(folder)) = home.map(|home| create_private_folder(&home)) else {
             return Ok(());
         };
 

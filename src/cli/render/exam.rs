@@ -15,6 +15,15 @@ use generator::site::DeckReader;
 use generator::site::exam::{Exam, render_exam};
 use std::path::PathBuf;
 
+/// Returns a seed that nobody can guess, because students may have a copy of the lesson.
+pub fn draw_seed() -> Result<u32, Failure> {
+    getrandom::u32().map_err(|error| {
+        Failure::System(format!(
+            "cannot get a random seed: {error}; choose one yourself with `--seed`"
+        ))
+    })
+}
+
 /// Writes the sheets to `file`, and the answer key beside it.
 pub fn print_exam(options: &Options, file: Option<PathBuf>, exam: Exam<'_>) -> Result<(), Failure> {
     let mut inputs = files::read_deck(options)?;
@@ -45,14 +54,12 @@ pub fn print_exam(options: &Options, file: Option<PathBuf>, exam: Exam<'_>) -> R
     let [sheets, key] = pages.ok_or(Failure::Content)?;
 
     // Both are printed before either is written, so that a key never belongs to other sheets.
-    let documents = [
-        print_page(&sheets, "", &file)?,
-        print_page(&key, "", &file)?,
-    ];
+    let documents = [print_page(&sheets, "")?, print_page(&key, "")?];
     for (path, document) in paths.iter().zip(documents) {
         disk::write_atomically(path, &document)?;
         let summary = format!("{}, {} kB\n", path.shown(), document.len() / 1000);
         print_unless_quiet(options, &summary)?;
     }
-    Ok(())
+    let hint = format!("`--seed {}` gives these sheets again\n", exam.seed);
+    print_unless_quiet(options, &hint)
 }

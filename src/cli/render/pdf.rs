@@ -1,7 +1,10 @@
 //! Prints the deck to a PDF file, with a browser that is installed on this machine.
 
 use crate::cli::arguments::Options;
-use crate::cli::build::{build_and_report, check_safe_to_overwrite, read_build_inputs};
+use crate::cli::build::{
+    PRINT_NOTES_HINT, build_and_report, check_safe_to_overwrite, read_build_inputs,
+    report_omitted_notes,
+};
 use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
@@ -13,7 +16,7 @@ use crate::cli::terminal::print::print_unless_quiet;
 use generator::archive;
 use generator::page::documents::links;
 use generator::site::{BuildOptions, DeckReader, Site};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 /// The document that contains the deck for paper.
 const PRINT_PAGE: &str = "print.html";
@@ -50,8 +53,9 @@ pub fn print_deck_to_pdf(
     });
     check_safe_to_overwrite(&file, "a document", has_valid_checksum_trailer)?;
 
-    let document = print_site(&site, layout, &file)?;
+    let document = print_site(&site, layout)?;
     disk::write_atomically(&file, &document)?;
+    report_omitted_notes(options, site.omits_notes(), PRINT_NOTES_HINT)?;
     let hint = if layout == "stories" {
         " (a handout; `--print screen` gives the slides as presented)"
     } else {
@@ -63,15 +67,15 @@ pub fn print_deck_to_pdf(
     )
 }
 
-/// Returns a site as a PDF document. The browser gets a temporary folder beside `file`.
-fn print_site(site: &Site, layout: &str, file: &Path) -> Result<Vec<u8>, Failure> {
+/// Returns a site as a PDF document.
+fn print_site(site: &Site, layout: &str) -> Result<Vec<u8>, Failure> {
     let page = links::make_links_absolute_or_disable(&site.files[PRINT_PAGE].text(), &site.address);
-    print_page(&page, layout, file)
+    print_page(&page, layout)
 }
 
 /// Returns a page as a PDF document. `layout` is the fragment of its address.
-pub fn print_page(page: &str, layout: &str, file: &Path) -> Result<Vec<u8>, Failure> {
-    let mut browser = Browser::find_installed(file)?;
+pub fn print_page(page: &str, layout: &str) -> Result<Vec<u8>, Failure> {
+    let mut browser = Browser::find_installed()?;
     // Without a window, browsers know no printer, and use Letter everywhere.
     let page = page.replacen(
         "<html ",

@@ -59,8 +59,8 @@ pub fn export_scene_picture(
         .to_string_lossy()
         .to_lowercase();
     let bytes = match extension.as_str() {
-        "png" => render_last_frame_as_png(&picture, file)?,
-        "gif" => render_gif(&picture, file)?,
+        "png" => render_last_frame_as_png(&picture)?,
+        "gif" => render_gif(&picture)?,
         _ => picture.svg.clone().into_bytes(),
     };
 
@@ -80,8 +80,8 @@ pub fn export_scene_picture(
 }
 
 /// Renders the end of the story as a PNG file, large enough for a projector.
-fn render_last_frame_as_png(picture: &AnimatedSvg, output_file: &Path) -> Result<Vec<u8>, Failure> {
-    let mut browser = Browser::find_installed(output_file)?;
+fn render_last_frame_as_png(picture: &AnimatedSvg) -> Result<Vec<u8>, Failure> {
+    let mut browser = Browser::find_installed()?;
     let size = display_size(picture);
     let end = paused_animation_html(
         &picture.svg,
@@ -108,8 +108,8 @@ fn render_last_frame_as_png(picture: &AnimatedSvg, output_file: &Path) -> Result
 }
 
 /// Renders the story as a GIF file.
-fn render_gif(picture: &AnimatedSvg, output_file: &Path) -> Result<Vec<u8>, Failure> {
-    let mut browser = Browser::find_installed(output_file)?;
+fn render_gif(picture: &AnimatedSvg) -> Result<Vec<u8>, Failure> {
+    let mut browser = Browser::find_installed()?;
     // The time of each frame, in milliseconds: ten for each hundredth of a second.
     let frames: Vec<u32> = (0..picture.length_ms)
         .step_by(usize::from(FRAME_CENTISECONDS) * 10)

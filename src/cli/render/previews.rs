@@ -55,9 +55,7 @@ fn add_link_previews_in_folder(
         return Ok(());
     }
 
-    disk::create_folder_if_missing(&options.out)?;
-    // The name `page` does not matter: the browser gets its temporary folder beside it.
-    let drawn = Browser::find_installed(&options.out.join("page")).and_then(|mut browser| {
+    let drawn = Browser::find_installed().and_then(|mut browser| {
         missing
             .chunks(BATCH_SLIDES_MAX)
             .map(|pages| render_link_preview_pngs(&mut browser, site, pages))

@@ -2,7 +2,9 @@
 //! a PowerPoint file or a PDF file. A browser on this machine lays out the slides for both.
 
 use crate::cli::arguments::Options;
-use crate::cli::build::{build_and_report, check_safe_to_overwrite};
+use crate::cli::build::{
+    NOTES_HINT, PRINT_NOTES_HINT, build_and_report, check_safe_to_overwrite, report_omitted_notes,
+};
 use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
@@ -18,7 +20,7 @@ use generator::site::{DeckReader, Inputs, Site};
 use memchr::memmem;
 use pptx::model::Presentation;
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 const PAGE: &str = "screen.html";
 /// The text around the measured slides, with which the script of the page replaces it.
@@ -48,9 +50,9 @@ impl ScreenFormat {
         }
     }
 
-    /// Makes a file from the page of a deck. The browser gets a temporary folder beside `file`.
-    pub fn convert(self, page: &str, file: &Path) -> Result<Vec<u8>, Failure> {
-        let mut browser = Browser::find_installed(file)?;
+    /// Makes a file from the page of a deck.
+    pub fn convert(self, page: &str) -> Result<Vec<u8>, Failure> {
+        let mut browser = Browser::find_installed()?;
         if self == ScreenFormat::Pdf {
             browser.write_temporary_page(PAGE, prepare_headings_for_bookmarks(page).as_bytes())?;
             let mut document = browser.print_to_pdf(PAGE)?;
@@ -105,14 +107,14 @@ pub fn export_for_screen(
     };
     check_safe_to_overwrite(&file, "an unmodified document", is_ours)?;
 
-    let bytes = format.convert(&page, &file)?;
+    let bytes = format.convert(&page)?;
     disk::write_atomically(&file, &bytes)?;
-    let hint = if pptx::package::has_notes(&bytes) {
-        " (with your speaker notes; `--no-notes` leaves them out)"
-    } else {
-        ""
+    let hint = match format {
+        ScreenFormat::PowerPoint => NOTES_HINT,
+        ScreenFormat::Pdf => PRINT_NOTES_HINT,
     };
-    let summary = format!("{}, {} kB{hint}\n", file.shown(), bytes.len() / 1000);
+    report_omitted_notes(options, site.omits_notes() && !notes, hint)?;
+    let summary = format!("{}, {} kB\n", file.shown(), bytes.len() / 1000);
     print_unless_quiet(options, &summary)
 }
 

@@ -28,7 +28,7 @@ pub fn write_screenshot(options: &Options, request: &ScreenshotOptions) -> Resul
     let file = request.file.clone().unwrap_or_else(default_file);
     check_safe_to_overwrite(&file, "a picture", has_valid_checksum_trailer)?;
 
-    let mut browser = Browser::find_installed(&file)?;
+    let mut browser = Browser::find_installed()?;
     browser.write_temporary_page(&slide.page, &site.files[&slide.page].bytes())?;
     let png = draw_page(&mut browser, &format!("{}{fragment}", slide.page), request)?;
     disk::write_atomically(&file, &append_checksum_trailer(&png))?;

@@ -1,6 +1,7 @@
 //! Makes the files that the editor's *Export* downloads.
 
 use crate::cli::failure::Failure;
+use crate::cli::render::exam::draw_seed;
 use crate::cli::render::pdf::print_page;
 use crate::cli::render::screen::ScreenFormat;
 use diagnostic::Diagnostics;
@@ -8,7 +9,6 @@ use generator::archive;
 use generator::site::Inputs;
 use generator::site::exam::{Exam, SHEETS_MAX, render_exam};
 use generator::site::screen::{Selection, render_screen_page};
-use std::env;
 use workspace::deck_files::to_project_files;
 use workspace::export::{
     ExportFormat, Exported, build_for_export, export_editable_copy, export_slides,
@@ -20,25 +20,29 @@ pub fn export_deck(inputs: &Inputs, format: &str, warnings: &mut Vec<String>) ->
         "zip" => export_slides(inputs.clone(), ExportFormat::Zip),
         "single" => export_slides(inputs.clone(), ExportFormat::Single),
         "copy" => export_editable_copy(inputs, &to_project_files(inputs)),
-        "pdf" => export_for_screen(inputs, ScreenFormat::Pdf),
-        "pptx" => export_for_screen(inputs, ScreenFormat::PowerPoint),
-        _ => export_exam(
-            inputs,
-            parse_exam(format).ok_or("unknown export format")?,
-            warnings,
-        ),
+        "pdf" => export_for_screen(inputs, ScreenFormat::Pdf, false),
+        "pptx" => export_for_screen(inputs, ScreenFormat::PowerPoint, false),
+        "pptx notes" => export_for_screen(inputs, ScreenFormat::PowerPoint, true),
+        _ => {
+            let (n_sheets, seed) = parse_exam(format).ok_or("unknown export format")?;
+            let seed = seed.map_or_else(draw_seed, Ok);
+            let exam = Exam {
+                n_sheets: n_sheets.into(),
+                seed: seed.map_err(Failure::into_message)?,
+                language: None,
+            };
+            export_exam(inputs, exam, warnings)
+        }
     }
 }
 
-/// Parses `exam SHEETS SEED`.
-fn parse_exam(format: &str) -> Option<Exam<'static>> {
-    let (n_sheets, seed) = format.strip_prefix("exam ")?.split_once(' ')?;
-    let is_allowed = |it: &u16| (1..=SHEETS_MAX).contains(it);
-    Some(Exam {
-        n_sheets: n_sheets.parse().ok().filter(is_allowed)?.into(),
-        seed: seed.parse().ok()?,
-        language: None,
-    })
+/// Parses `exam SHEETS` or `exam SHEETS SEED`.
+fn parse_exam(format: &str) -> Option<(u16, Option<u32>)> {
+    let mut numbers = format.strip_prefix("exam ")?.split(' ');
+    let n_sheets = numbers.next()?.parse().ok()?;
+    let seed = numbers.next().map(str::parse).transpose().ok()?;
+    let is_allowed = (1..=SHEETS_MAX).contains(&n_sheets);
+    is_allowed.then_some((n_sheets, seed))
 }
 
 /// Exports an archive with the exam sheets and their answer key.
@@ -57,21 +61,22 @@ fn export_exam(inputs: &Inputs, exam: Exam<'_>, warnings: &mut Vec<String>) -> E
 
     let mut files = archive::Files::new();
     for (name, page) in ["sheets.pdf", "answers.pdf"].into_iter().zip(pages) {
-        let file = print_page(&page, "", &env::temp_dir().join(name));
+        let file = print_page(&page, "");
         files.insert(name.to_string(), file.map_err(Failure::into_message)?);
     }
     let bytes = archive::pack(&stem, &files).map_err(|error| error.to_string())?;
     Ok((format!("{stem}.zip"), bytes))
 }
 
-/// Exports one slide per sentence. The PowerPoint file is for the author, so it has the notes.
-fn export_for_screen(inputs: &Inputs, format: ScreenFormat) -> Exported {
+/// Exports one slide per sentence, with the speaker notes if `notes`.
+fn export_for_screen(inputs: &Inputs, format: ScreenFormat, notes: bool) -> Exported {
     let (site, suffix) = build_for_export(inputs.clone(), false)?;
     let stem = archive::folder_name_for_title(&site.title);
-    let name = format!("{stem}{suffix}.{}", format.extension());
+    let kind = if notes { "-with-notes" } else { "" };
+    let name = format!("{stem}{kind}{suffix}.{}", format.extension());
 
     let selection = Selection {
-        notes: format == ScreenFormat::PowerPoint,
+        notes,
         ..Selection::default()
     };
     let mut diagnostics = Diagnostics::new();
@@ -80,6 +85,6 @@ fn export_for_screen(inputs: &Inputs, format: ScreenFormat) -> Exported {
         let reason = diagnostics.last().map_or("", |error| &error.message);
         format!("Fix templates/screen.html first: {reason}")
     })?;
-    let file = format.convert(&page, &env::temp_dir().join(&name));
+    let file = format.convert(&page);
     Ok((name, file.map_err(Failure::into_message)?))
 }

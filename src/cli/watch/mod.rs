@@ -9,11 +9,10 @@ mod folder_watcher;
 pub mod save;
 pub mod serve;
 
-use crate::cli::arguments::{Options, USUAL_TABLE_NAME, WatchOptions};
-use crate::cli::build::{print_column_uses, write_site};
+use crate::cli::arguments::{Options, WatchOptions};
+use crate::cli::build::{print_column_uses, report_omitted_notes, write_site};
 use crate::cli::commands::trace_deck::TraceDeck;
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk;
 use crate::cli::fs::files;
 use crate::cli::fs::locate;
 use crate::cli::fs::missing_scenes::warn_about_missing_scenes;
@@ -28,7 +27,6 @@ use crate::cli::watch::serve::Server;
 use deck::image::has_image_extension;
 use diagnostic::escape::escape_for_terminal;
 use diagnostic::{Diagnostic, format_count_with_noun, report};
-use generator::page::documents::talk;
 use generator::site::{BuildOptions, DeckReader, Folder, Inputs, Site};
 use serde_json::Value;
 use std::path::PathBuf;
@@ -84,7 +82,8 @@ pub fn watch_and_serve_with_callback(
 
     let mut watch = Watch {
         options,
-        always_includes_notes: watch_options.notes,
+        writes_notes: watch_options.notes,
+        has_reported_notes: false,
         trace_deck,
         workspace: Workspace::new(lessons),
         search_thread: SearchThread::default(),
@@ -131,7 +130,10 @@ pub fn watch_and_serve_with_callback(
 
 struct Watch<'a> {
     options: &'a Options,
-    always_includes_notes: bool,
+    /// Whether the output folder gets the speaker notes.
+    writes_notes: bool,
+    /// Whether the author has been told that it does not.
+    has_reported_notes: bool,
     /// The generator of the deck, if it shows a trace.
     trace_deck: Option<TraceDeck>,
     workspace: Workspace,
@@ -160,7 +162,7 @@ impl Watch<'_> {
 
     fn list_watched_paths(&self) -> Vec<PathBuf> {
         let mut paths = locate::input_paths(self.options);
-        // Another command may add the speaker's notes to the output folder.
+        // Another command may add `deck.html` to the output folder.
         paths.push(self.options.out.clone());
         paths.extend(self.trace_deck.iter().flat_map(TraceDeck::input_files));
         if self.options.table.is_some() {
@@ -269,7 +271,7 @@ impl Watch<'_> {
         let inputs = files::read_deck_and_mentioned_images(self.options, &mentions);
         let mut inputs = inputs.map_err(Failure::into_message)?;
         inputs.extras = BuildOptions {
-            notes: self.always_includes_notes || output_has_speaker_notes(self.options),
+            notes: self.writes_notes,
             single: output::has_single_file_deck(&self.options.out),
             advice: true,
         };
@@ -307,7 +309,7 @@ impl Watch<'_> {
 
         self.print_new_warnings(&build.diagnostics);
         let published = previews::add_link_preview_images(self.options, &mut site, false)
-            .and_then(|()| self.write_and_serve(&site, &build, started));
+            .and_then(|()| self.write_and_serve(site, &build, started));
         match published {
             Ok(()) => self.report_searches_and_save_cache(&build),
             Err(failure) => {
@@ -347,13 +349,18 @@ impl Watch<'_> {
 
     fn write_and_serve(
         &mut self,
-        site: &Site,
+        mut site: Site,
         build: &Build,
         started: Instant,
     ) -> Result<(), Failure> {
-        let changes = write_site(self.options, site)?;
+        let changes = write_site(self.options, &site)?;
+        if site.omits_notes() && !std::mem::replace(&mut self.has_reported_notes, true) {
+            let hint = "only the presenter view that is served here shows them";
+            let _ = report_omitted_notes(self.options, true, hint);
+        }
+        site.show_notes_to_presenter();
         let served = self.server.live_deck();
-        self.last_good_deck = Arc::new(served.with_site(site, build));
+        self.last_good_deck = Arc::new(served.with_site(&site, build));
         self.server.serve_deck(self.last_good_deck.clone());
 
         let written = format_count_with_noun(changes.written.len(), "file");
@@ -380,17 +387,6 @@ impl Watch<'_> {
 fn warning_key(warning: &Diagnostic) -> WarningKey {
     let text = &warning.place.source.text[warning.place.range.clone()];
     (warning.message.clone(), text.to_string())
-}
-
-/// Returns whether the last command that built this table into the output folder included the
-/// speaker's notes. Then so does the next build.
-fn output_has_speaker_notes(options: &Options) -> bool {
-    let table = output::read_deck_manifest(&options.out).table;
-    if table.as_deref().unwrap_or(USUAL_TABLE_NAME) != options.table_name() {
-        return false;
-    }
-    let page = disk::read_non_symlink_file(&options.out.join("present.html"));
-    talk::page_includes_speaker_notes(&page.ok().flatten().unwrap_or_default())
 }
 
 fn collect_strings(json: Value, strings: &mut Vec<String>) {

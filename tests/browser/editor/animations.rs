@@ -578,7 +578,7 @@ pub async fn exercise_is_made_without_code_and_printed(browser: &mut Browser) {
     editor.replace_text("dialog input", "2").await;
     editor.click_control("Download").await;
     editor
-        .wait_for("window.named === 'a-deck-exam-1.zip'")
+        .wait_for(r"/^a-deck-exam-\d+\.zip$/.test(window.named)")
         .await;
     close_editor(editor, &watched).await;
 }

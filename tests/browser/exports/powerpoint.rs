@@ -207,10 +207,10 @@ pub async fn answers_come_after_their_questions(_: &mut Browser) {
 pub async fn marked_lines_and_notes_are_exported(_: &mut Browser) {
     let slides = "title\tsubtitle\tnotes\nA\t```go {all|2}<br>one<br>two<br>```\tA secret\n";
     let project = create_project(&[("slides.tsv", slides)]);
-    for (option, has_notes) in [("", true), (" --no-notes", false)] {
+    for (option, has_notes) in [("", false), (" --no-notes", false), (" --notes", true)] {
         let summary = try_synod(&project, &format!("pptx deck.pptx{option}")).stdout;
         let summary = String::from_utf8_lossy(&summary);
-        assert_eq!(summary.contains("speaker notes"), has_notes);
+        assert_eq!(summary.contains("speaker notes are left out"), !has_notes);
         let parts = read_parts(&project.path().join("deck.pptx"));
         assert_eq!(parts.values().any(|it| it.contains("secret")), has_notes);
         let marks = [1, 2].map(|number| slide(&parts, number).contains("<a:highlight>"));
@@ -221,7 +221,7 @@ pub async fn marked_lines_and_notes_are_exported(_: &mut Browser) {
 /// Titles, lists, tables, code and notes are text, links work, and images have descriptions.
 pub async fn texts_stay_text(_: &mut Browser) {
     let project = create_project_with_texts();
-    run_synod(&project, "pptx deck.pptx");
+    run_synod(&project, "pptx deck.pptx --notes");
     let parts = read_parts(&project.path().join("deck.pptx"));
     let [points, table, code] = [1, 2, 3].map(|number| slide(&parts, number));
 

@@ -33,6 +33,7 @@ mod latex;
 mod list_nesting;
 pub(crate) mod markers;
 mod pasted;
+pub mod public_text;
 pub(crate) mod punctuation;
 pub(super) mod tags;
 

@@ -32,6 +32,7 @@ pub(crate) mod cells;
 mod hiding_columns;
 pub mod image_uses;
 mod page_names;
+pub mod public_table;
 mod raw;
 mod row_order;
 pub mod slide_scenes;

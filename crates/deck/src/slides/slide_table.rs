@@ -24,7 +24,7 @@ use table::tsv::{self, Table};
 
 const PARAGRAPH_BREAK: &str = "\n\n";
 /// What separates the front of a flash card from its back.
-const PAUSE: &str = "\n\n. . .\n\n";
+pub(super) const PAUSE: &str = "\n\n. . .\n\n";
 /// The pasted bullets and dashes, and the start of a LaTeX command.
 const MARKED_LINE_STARTS: &str = "•◦▪▫‣⁃●○■□➢·\u{f0b7}\u{f0a7}\u{f0d8}–—\\";
 /// The warning about a part of the caption that a spreadsheet hides.

@@ -68,7 +68,7 @@ pub fn render_exam(
 
     let templates = Templates::new(&files, &deck.settings.theme, &content.words, diagnostics);
     let pages = slideshow.renderer(&templates, None, Vec::new());
-    let pages = pages.render_exam(&tasks, &sheets, diagnostics)?;
+    let pages = pages.render_exam(&tasks, &sheets, exam.seed, diagnostics)?;
     let address = &deck.settings.address;
     Some(pages.map(|page| links::make_links_absolute_or_disable(&page.html.text(), address)))
 }

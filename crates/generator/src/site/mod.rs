@@ -36,6 +36,7 @@ mod lint;
 mod output;
 mod parse;
 pub mod preview;
+pub mod public_copy;
 pub mod read;
 mod render;
 pub mod screen;

@@ -36,6 +36,9 @@ pub struct Site {
     /// The pages of its baked slides with the simulator instead, by name. They are no files.
     #[doc(hidden)]
     pub simulated_pages: BTreeMap<String, Contents>,
+    /// The presenter window with the speaker notes, if the deck has some that its files leave out.
+    #[doc(hidden)]
+    pub private_presenter_page: Option<Contents>,
     /// The scenes that keep the simulator, although the deck asks for baking.
     #[doc(hidden)]
     pub simulated_scenes: Vec<SimulatedScene>,
@@ -88,6 +91,21 @@ impl Site {
             all.extend(files.map(|(name, file)| (format!("{language}/{name}"), file)));
         }
         all
+    }
+
+    /// Returns whether the deck has speaker notes that its files leave out.
+    #[doc(hidden)]
+    pub fn omits_notes(&self) -> bool {
+        self.private_presenter_page.is_some()
+    }
+
+    /// Puts the speaker notes into the presenter windows, for a site that only its author sees.
+    #[doc(hidden)]
+    pub fn show_notes_to_presenter(&mut self) {
+        if let Some(page) = self.private_presenter_page.take() {
+            self.files.insert("present.html".to_string(), page);
+        }
+        (self.translations.values_mut()).for_each(Site::show_notes_to_presenter);
     }
 
     /// Returns the page at a path with the simulator, if its slide is baked.

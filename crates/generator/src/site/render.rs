@@ -77,6 +77,9 @@ pub(super) fn render_site(
         unsearched: content.n_postponed,
         ..Site::default()
     };
+    if !options.notes && deck.slides.iter().any(|slide| !slide.notes.text.is_empty()) {
+        site.private_presenter_page = Some(pages.render_presenter_page(true, diagnostics)?.html);
+    }
     for (slide, scene) in deck.slides.iter().zip(scenes) {
         site.slides.push(SlidePage::new(slide, scene));
         if count_text_steps(slide, scene) > 0 {

@@ -31,6 +31,8 @@ struct ExamPage<'a> {
     is_key: bool,
     /// A short code that the sheets share with their key, and with no other.
     code: &'a str,
+    /// The seed from which the same sheets can be made again. Only the key has it.
+    seed: Option<u32>,
     tasks: &'a [TaskContext<'a>],
     /// For each sheet, the index of its variant of each task.
     sheets: &'a [Vec<usize>],
@@ -50,6 +52,7 @@ impl PageRenderer<'_> {
         &self,
         tasks: &[ExamTask],
         sheets: &[Vec<usize>],
+        seed: u32,
         diagnostics: &mut Diagnostics,
     ) -> Option<[FinishedPage; 2]> {
         let scenes: Vec<_> = tasks.iter().map(|task| Some(&task.scene)).collect();
@@ -66,6 +69,7 @@ impl PageRenderer<'_> {
                 head: self.build_page_head(title, Value::safe_string(&style), "".into()),
                 is_key,
                 code: &code,
+                seed: is_key.then_some(seed),
                 tasks: &contexts,
                 sheets,
             };

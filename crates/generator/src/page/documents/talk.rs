@@ -44,10 +44,9 @@ struct TalkSlide<'t> {
     title: String,
 }
 
-/// Returns whether a page from `PageRenderer::render_presenter_page` was rendered with speaker
-/// notes.
-pub fn page_includes_speaker_notes(page: &[u8]) -> bool {
-    memchr::memmem::find(page, br#""hasNotes":true"#).is_some()
+/// Returns whether a page is the presenter window or the single file, which have the whole talk.
+pub fn is_page_of_whole_talk(page: &[u8]) -> bool {
+    memchr::memmem::find(page, br#""hasNotes":"#).is_some()
 }
 
 impl PageRenderer<'_> {

@@ -1,5 +1,6 @@
 //! Turns a run into the texts and controls around its picture.
 
+use crate::comments::blank_protocol_comments;
 use crate::page::context::{
     AnswerContext, CastVariant, DareContext, EndingContext, NumberContext, PlayContext,
 };
@@ -14,7 +15,9 @@ use draw::diagram::space_time_diagram;
 use draw::style::look::RoleLooks;
 use protocol::format;
 use protocol::program::LabelId;
+use protocol::program::Program;
 use scene::Scene;
+use scene::algorithm::Algorithm;
 use scene::picture::describe;
 use scene::play::Play;
 use scene::play::link;
@@ -22,6 +25,7 @@ use scene::run::conclusion::judge_world;
 use scene::run::{DareSolution, Run};
 use simulation::claims;
 use simulation::fault::{FAULTS, FaultTarget};
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use words::Words;
 
@@ -55,13 +59,16 @@ pub(super) fn build_play_context(
         story: story.into_iter().map(|moment| moment.sentence).collect(),
         told: story_sentences_html(scene, play),
         causes: list_earlier_violations(play.story()),
-        about: run.texts.introduction.html.clone(),
+        about: match play.homework() {
+            Some(_) => String::new(),
+            None => run.texts.introduction.html.clone(),
+        },
         listing,
         rules,
         algorithm: run
             .algorithm
             .iter()
-            .map(|algorithm| AlgorithmFigure::new(algorithm, play.words()).render_whole(looks))
+            .map(|algorithm| render_offered_algorithm(algorithm, play, looks))
             .collect(),
         opens_rule: play.controls().opens_rule,
         answers,
@@ -110,7 +117,25 @@ fn render_listing(play: &Play, looks: &RoleLooks) -> String {
         .filter_map(label_id)
         .collect();
     let switches: Vec<LabelId> = play.switches().offered().filter_map(label_id).collect();
-    listing::render_protocol_listing(program, &disabled, &switches, looks)
+    listing::render_protocol_listing(&shown_program(program, play), &disabled, &switches, looks)
+}
+
+fn render_offered_algorithm(algorithm: &Algorithm, play: &Play, looks: &RoleLooks) -> String {
+    let algorithm = Algorithm {
+        program: shown_program(&algorithm.program, play).into_owned().into(),
+        protocol: algorithm.protocol.clone(),
+        roles: algorithm.roles.clone(),
+        bookkeeping: algorithm.bookkeeping.clone(),
+    };
+    AlgorithmFigure::new(&algorithm, play.words()).render_whole(looks)
+}
+
+/// Returns a program as the page of `play` shows it. For homework, a comment may be a hint.
+fn shown_program<'a>(program: &'a Program, play: &Play) -> Cow<'a, Program> {
+    match play.homework() {
+        Some(_) => Cow::Owned(blank_protocol_comments(program)),
+        None => Cow::Borrowed(program),
+    }
 }
 
 /// Returns the HTML of the controls of a scene, by the name of their key.

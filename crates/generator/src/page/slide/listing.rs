@@ -48,7 +48,7 @@ pub(crate) fn render_protocol_listing(
     // Whether the previous line ended an omitted rule.
     let mut is_after_absent = false;
     for (index, line) in text.lines().enumerate() {
-        let range = start..start + line.len();
+        let range = start..start + line.trim_end().len();
         // `lines` drops a `\r` too, so the next line's start is taken from the line breaks.
         start = line_ends.get(index).map_or(text.len(), |end| end + 1);
 

@@ -1,0 +1,75 @@
+//! Turns a deck into the `lesson.zip` that a site publishes, from which the studio opens a copy.
+
+use crate::cli::arguments::Options;
+use crate::cli::failure::Failure;
+use crate::cli::fs::named_images::images_in_file;
+use crate::cli::terminal::print::print_diagnostics;
+use deck::image;
+use generator::archive::{self, Files};
+use generator::site::public_copy::make_public_copy;
+use generator::site::{Inputs, Site};
+use std::collections::BTreeSet;
+use workspace::deck_files::to_project_files;
+
+/// Packs what the slides of `site` need, which has been built from `inputs`.
+pub fn pack_public_source(
+    options: &Options,
+    inputs: &Inputs,
+    site: &Site,
+) -> Result<Vec<u8>, Failure> {
+    let mut copy = make_public_copy(inputs, &site.checks).map_err(|errors| {
+        print_diagnostics(options, &errors);
+        Failure::System(format!(
+            "the slides of `{}` rely on something that only hidden slides or unused scenes have, \
+             so readers cannot get a copy; change that, or remove `change = true` from deck.toml",
+            site.title
+        ))
+    })?;
+    keep_only_shown_images(&mut copy.content.files);
+
+    let folder = archive::folder_name_for_title(&site.title);
+    archive::pack(&folder, &to_project_files(&copy))
+        .map_err(|error| Failure::System(error.to_string()))
+}
+
+/// Keeps the images that a text shows, and those that these link to.
+fn keep_only_shown_images(files: &mut Files) {
+    let texts = files
+        .keys()
+        .filter(|path| !image::has_image_extension(path));
+    let mut names: Vec<String> = texts.flat_map(|path| images_in_file(path, files)).collect();
+    let mut shown = BTreeSet::new();
+    while let Some(name) = names.pop() {
+        if let Some(path) = image::look_up_image(&name, files).cloned()
+            && shown.insert(path.clone())
+        {
+            files.insert(path.clone(), public_image(&files[&path]));
+            names.extend(images_in_file(&path, files));
+        }
+    }
+    files.retain(|path, _| !image::has_image_extension(path) || shown.contains(path));
+}
+
+/// Returns the bytes that the archive has for an image.
+fn public_image(bytes: &[u8]) -> Vec<u8> {
+    bytes.to_vec()
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn only_the_images_that_a_deck_shows_are_public() {
+        let files = [
+            ("a/b/exam.png", "x"),
+            ("a/b/my figure.svg", "<image href='part.png'/>"),
+            ("a/b/part.png", "x"),
+            ("exam.png", "x"),
+            ("exam.svg", "<image href='exam.png'/>"),
+            ("slides.tsv", "text\n![x](a/b/my%20figure.svg)"),
+        ];
+        let mut files = files.map(|(path, text)| (path.into(), text.into())).into();
+        super::keep_only_shown_images(&mut files);
+        let expected = ["a/b/my figure.svg", "a/b/part.png", "slides.tsv"];
+        assert!(files.keys().eq(expected));
+    }
+}
