@@ -120,8 +120,9 @@ fn a_published_lesson_has_only_what_its_slides_show() {
 One,\"First\n\n::: notes\nSECRET block\n:::\",shown.svg,SECRET note,SECRET remark,,
 SECRET title,SECRET text,SECRET.svg,,,SECRET,1
 SECRET too,,,,,second,1
-Two,\"- a \"\"point\"\" <span hidden>SECRET span</span>\",,,,second,
+Two,\"- a \"\"point\"\"\n\n[//]: # (SECRET comment)\n[//]: # (SECRET again)\",,,,second,
 ,,,SECRET alone,,,
+Chart,\"```mermaid\nsequenceDiagram\n  %% SECRET\n  A->>B: Hi\n```\",,,,,
 Task,Solve it,,,,task,
 ";
     let translation = "text\ttranslation\tremark\nOne\tEins\tSECRET remark\n\
@@ -144,10 +145,7 @@ Task,Solve it,,,,task,
     ]);
     let site = publish_and_rebuild(folder.path(), "content");
 
-    // The handouts list the figure of the rules, which is no homework and has its comments.
-    let mut found = files_with(&site, "SECRET");
-    found.retain(|name| !name.ends_with("print.html") && !name.ends_with("read.html"));
-    assert_eq!(found, [""; 0]);
+    assert_eq!(files_with(&site, "SECRET"), [""; 0]);
     assert!(site.contains_key("a/second-2.html") && site.contains_key("a/5.html"));
     assert!(contains_bytes(&site["a/task.html"], b"log #"));
     let source = |name: &str| site.get(&format!("a/lesson.zip/one/content/{name}"));

@@ -4,11 +4,21 @@
 use diagnostic::Source;
 use protocol::lexer::tokenize;
 use protocol::program::Program;
+use scene::play::Play;
+use std::borrow::Cow;
 use toml_parser::lexer::TokenKind;
+
+/// Returns a program as the page of `play` shows it: for homework, without its comments.
+pub(crate) fn shown_program<'a>(program: &'a Program, play: &Play) -> Cow<'a, Program> {
+    match play.homework() {
+        Some(_) => Cow::Owned(blank_protocol_comments(program)),
+        None => Cow::Borrowed(program),
+    }
+}
 
 /// Returns a program whose source has spaces in place of its comments, so that all offsets stay. A
 /// line that was only a comment becomes an empty comment, which listings skip.
-pub(crate) fn blank_protocol_comments(program: &Program) -> Program {
+fn blank_protocol_comments(program: &Program) -> Program {
     let mut text = String::new();
     for (code, comment) in split_protocol_lines(&program.source) {
         let length = code.len() + comment.len();

@@ -1,6 +1,7 @@
 //! Turns the chosen rules of a protocol into a figure like those in papers: the state and the rules
 //! of each role, in columns. On a slide, it has a step for each role, or for each part of one.
 
+use crate::comments::shown_program;
 use crate::rules::columns::{ParagraphColumn, fill_steps};
 use crate::rules::paragraphs::{Paragraph, print_role};
 use deck::code::highlight::escape_html;
@@ -8,6 +9,7 @@ use deck::slides::Slide;
 use draw::style::look::RoleLooks;
 use scene::Scene;
 use scene::algorithm::Algorithm;
+use scene::play::Play;
 use scene::pseudocode::printer::Printer;
 use words::Words;
 
@@ -50,6 +52,17 @@ impl AlgorithmFigure {
     /// Prints the rules.
     pub fn new(algorithm: &Algorithm, words: &Words) -> AlgorithmFigure {
         AlgorithmFigure::divided(algorithm, words, COLUMN_LINES)
+    }
+
+    /// Prints the rules that the slide of `play` offers beside its picture.
+    pub fn offered_by(play: &Play, algorithm: &Algorithm) -> AlgorithmFigure {
+        let shown = Algorithm {
+            program: shown_program(&algorithm.program, play).into_owned().into(),
+            protocol: algorithm.protocol.clone(),
+            roles: algorithm.roles.clone(),
+            bookkeeping: algorithm.bookkeeping.clone(),
+        };
+        AlgorithmFigure::new(&shown, play.words())
     }
 
     fn divided(algorithm: &Algorithm, words: &Words, column_lines: usize) -> AlgorithmFigure {

@@ -70,11 +70,12 @@ impl PageRenderer<'_> {
             .flat_map(|scene| scene.parsed.algorithm())
             .collect();
         let mut figures = Vec::new();
-        let runs = scenes().flat_map(|scene| &scene.run);
-        for offered in runs.flat_map(|run| &run.algorithm) {
+        let offers = scenes()
+            .filter_map(|scene| Some((scene.play()?, scene.run.as_ref()?.algorithm.as_ref()?)));
+        for (play, offered) in offers {
             if !printed.iter().any(|earlier| Arc::ptr_eq(earlier, offered)) {
                 printed.push(offered);
-                let figure = AlgorithmFigure::new(offered, &self.templates.words);
+                let figure = AlgorithmFigure::offered_by(play, offered);
                 figures.push(figure.render_whole(self.looks));
             }
         }

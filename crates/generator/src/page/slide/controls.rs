@@ -1,6 +1,6 @@
 //! Turns a run into the texts and controls around its picture.
 
-use crate::comments::blank_protocol_comments;
+use crate::comments::shown_program;
 use crate::page::context::{
     AnswerContext, CastVariant, DareContext, EndingContext, NumberContext, PlayContext,
 };
@@ -15,9 +15,7 @@ use draw::diagram::space_time_diagram;
 use draw::style::look::RoleLooks;
 use protocol::format;
 use protocol::program::LabelId;
-use protocol::program::Program;
 use scene::Scene;
-use scene::algorithm::Algorithm;
 use scene::picture::describe;
 use scene::play::Play;
 use scene::play::link;
@@ -25,7 +23,6 @@ use scene::run::conclusion::judge_world;
 use scene::run::{DareSolution, Run};
 use simulation::claims;
 use simulation::fault::{FAULTS, FaultTarget};
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 use words::Words;
 
@@ -68,7 +65,7 @@ pub(super) fn build_play_context(
         algorithm: run
             .algorithm
             .iter()
-            .map(|algorithm| render_offered_algorithm(algorithm, play, looks))
+            .map(|algorithm| AlgorithmFigure::offered_by(play, algorithm).render_whole(looks))
             .collect(),
         opens_rule: play.controls().opens_rule,
         answers,
@@ -118,24 +115,6 @@ fn render_listing(play: &Play, looks: &RoleLooks) -> String {
         .collect();
     let switches: Vec<LabelId> = play.switches().offered().filter_map(label_id).collect();
     listing::render_protocol_listing(&shown_program(program, play), &disabled, &switches, looks)
-}
-
-fn render_offered_algorithm(algorithm: &Algorithm, play: &Play, looks: &RoleLooks) -> String {
-    let algorithm = Algorithm {
-        program: shown_program(&algorithm.program, play).into_owned().into(),
-        protocol: algorithm.protocol.clone(),
-        roles: algorithm.roles.clone(),
-        bookkeeping: algorithm.bookkeeping.clone(),
-    };
-    AlgorithmFigure::new(&algorithm, play.words()).render_whole(looks)
-}
-
-/// Returns a program as the page of `play` shows it. For homework, a comment may be a hint.
-fn shown_program<'a>(program: &'a Program, play: &Play) -> Cow<'a, Program> {
-    match play.homework() {
-        Some(_) => Cow::Owned(blank_protocol_comments(program)),
-        None => Cow::Borrowed(program),
-    }
 }
 
 /// Returns the HTML of the controls of a scene, by the name of their key.
