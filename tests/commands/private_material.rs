@@ -1,4 +1,4 @@
-//! Tests that notes, hidden slides and solutions are not published, and that what is withdrawn goes.
+//! Tests that notes, hidden slides, solutions and withdrawn pages are not published.
 
 use std::fs;
 use std::path::Path;
@@ -126,7 +126,8 @@ Chart,\"```mermaid\nsequenceDiagram\n  %% SECRET\n  A->>B: Hi\n```\",,,,,
 Task,Solve it,,,,task,
 ";
     let translation = "text\ttranslation\tremark\nOne\tEins\tSECRET remark\n\
-                       SECRET note\tSECRET Notiz\nSECRET title\tSECRET Titel\nSECRET old\tSECRET alt\n";
+                       SECRET note\tSECRET Notiz\nSECRET title\tSECRET Titel\n\
+                       SECRET old\tSECRET alt\n";
     let settings = "change = true # SECRET\n[columns]\nignored = 'SECRET column'\n\
                     [role.serve]\ncolour = 'proposer'\n[value]\nSECRET = 'green'";
     let folder = create_project(&[
@@ -168,7 +169,8 @@ fn the_copy_of_any_table_has_the_same_pages() {
     let scenes = "[scene.a]\ncast = { server = 1 }\nslides = [7]";
     for table in [
         "state\ttitle\tsubtitle\thidden\n7\tB\tb\t\n0\t\t\t\n3\tSECRET\t\t1\n",
-        "page\ttitle\tsubtitle\tscene\thidden\n2\tA\ta\t\t\n40\tSECRET\t\t\t1\n\tB\tb\ta\t\n\tC\tc\t\t\n",
+        "page\ttitle\tsubtitle\tscene\thidden\n2\tA\ta\t\t\n40\tSECRET\t\t\t1\n\
+         \tB\tb\ta\t\n\tC\tc\t\t\n",
         "Question\tOption A\tOption B\tAnswer\tNote\nWhich?\tx\ty\tB\tSECRET\nAnd?\t\t\t=1\t\n",
         "title\tPoint 1\tPoint 2\nA\tone\ttwo\n",
     ] {

@@ -125,8 +125,8 @@ const DOM: OutputFormat = OutputFormat {
 };
 
 impl Browser {
-    /// Finds a browser, and creates its folder. That is not beside the deck, because a killed command
-    /// leaves it behind, and its pages may have speaker notes.
+    /// Finds a browser, and creates its folder. That is not beside the deck, because a killed
+    /// command leaves it behind, and its pages may have speaker notes.
     pub fn find_installed() -> Result<Browser, Failure> {
         let program = find_browser_executable().ok_or_else(|| {
             Failure::System(format!(

@@ -56,10 +56,7 @@ pub(super) fn build_play_context(
         story: story.into_iter().map(|moment| moment.sentence).collect(),
         told: story_sentences_html(scene, play),
         causes: list_earlier_violations(play.story()),
-        about: match play.homework() {
-            Some(_) => String::new(),
-            None => run.texts.introduction.html.clone(),
-        },
+        about: render_introduction(run, play),
         listing,
         rules,
         algorithm: run
@@ -101,6 +98,14 @@ pub(crate) fn build_answer_contexts(slide: &Slide, scene: Option<&Scene>) -> Vec
             right: answer.is_right == Some(true),
         })
         .collect()
+}
+
+/// Returns the comments that a protocol addresses to readers. Homework shows no comments.
+fn render_introduction(run: &Run, play: &Play) -> String {
+    match play.homework() {
+        Some(_) => String::new(),
+        None => run.texts.introduction.html.clone(),
+    }
 }
 
 /// Renders the protocol, with marks on the lines that the scene disables or readers may toggle.
