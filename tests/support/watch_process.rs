@@ -30,7 +30,11 @@ impl Drop for WatchProcess {
 impl WatchProcess {
     /// Watches the deck in `folder`.
     pub fn start(folder: TempDir, arguments: &[&str]) -> WatchProcess {
-        let (child, said) = spawn_watch(folder.path(), 0, arguments);
+        WatchProcess::start_with(Command::new(synod_binary()), folder, arguments)
+    }
+
+    fn start_with(synod: Command, folder: TempDir, arguments: &[&str]) -> WatchProcess {
+        let (child, said) = spawn_watch(synod, folder.path(), 0, arguments);
         let mut watched = WatchProcess {
             child,
             output_lines: said,
@@ -53,13 +57,16 @@ impl WatchProcess {
 
     /// Watches a deck with these files.
     pub fn from_files(files: &[(&str, &str)]) -> WatchProcess {
-        let folder = TempDir::new().expect("a folder can be made");
-        for (name, text) in files {
-            let path = folder.path().join("content").join(name);
-            fs::create_dir_all(path.parent().expect("it has one")).expect("it can be made");
-            fs::write(path, text).expect("it can be written");
-        }
-        WatchProcess::start(folder, &[])
+        WatchProcess::start(write_deck(files), &[])
+    }
+
+    /// Like [`Self::from_files`], but the process cannot write more than 1,024 bytes to a file.
+    pub fn from_files_on_full_disk(files: &[(&str, &str)]) -> WatchProcess {
+        // With SIGXFSZ ignored, the write fails instead of killing the process.
+        let script = "trap '' XFSZ; ulimit -f 1; exec \"$0\" \"$@\"";
+        let mut synod = Command::new("bash");
+        synod.args(["-c", script, synod_binary()]);
+        WatchProcess::start_with(synod, write_deck(files), &[])
     }
 
     /// Ends the process without a warning.
@@ -74,7 +81,12 @@ impl WatchProcess {
         let address = format!("127.0.0.1:{}/", self.port);
         let began = Instant::now();
         loop {
-            (self.child, self.output_lines) = spawn_watch(self.folder.path(), self.port, &[]);
+            (self.child, self.output_lines) = spawn_watch(
+                Command::new(synod_binary()),
+                self.folder.path(),
+                self.port,
+                &[],
+            );
             self.wait_until("a port", |it| it.count_output_lines("watching ") == 1);
             if self.count_output_lines(&address) > 0 {
                 return;
@@ -138,9 +150,24 @@ impl WatchProcess {
     }
 }
 
+fn write_deck(files: &[(&str, &str)]) -> TempDir {
+    let folder = TempDir::new().expect("a folder can be made");
+    for (name, text) in files {
+        let path = folder.path().join("content").join(name);
+        fs::create_dir_all(path.parent().expect("it has one")).expect("it can be made");
+        fs::write(path, text).expect("it can be written");
+    }
+    folder
+}
+
 /// Starts `synod watch`, and returns it with the lines that it prints.
-fn spawn_watch(folder: &Path, port: u16, arguments: &[&str]) -> (Child, Arc<Mutex<Vec<String>>>) {
-    let mut child = Command::new(synod_binary())
+fn spawn_watch(
+    mut synod: Command,
+    folder: &Path,
+    port: u16,
+    arguments: &[&str],
+) -> (Child, Arc<Mutex<Vec<String>>>) {
+    let mut child = synod
         .args(["watch", "--port", &port.to_string()])
         .args(arguments)
         .current_dir(folder)

@@ -2,9 +2,10 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
-use crate::cli::fs::{disk, files};
+use crate::cli::fs::files;
 use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
+use crate::cli::watch::save::save_file;
 use diagnostic::{Diagnostics, Source, format_count_with_noun, has_errors};
 use generator::site::content::{Content, find_playable_scene};
 use generator::site::{self, Inputs};
@@ -76,7 +77,7 @@ pub fn accept_stories(options: &Options, scene_name: Option<&str>) -> Result<(),
     };
 
     let path = options.content.join(SCENES_FILE);
-    disk::overwrite_keeping_permissions(&path, &new)?;
+    save_file(options, &inputs.content, SCENES_FILE, &new)?;
     let n_sentences = format_count_with_noun(outdated.len(), "sentence");
     text.push_str(&format!("updated {n_sentences} in {}\n", path.shown()));
 

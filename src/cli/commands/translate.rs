@@ -3,10 +3,10 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk;
 use crate::cli::fs::{files, locate};
 use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{print_bytes, print_diagnostics, print_unless_quiet};
+use crate::cli::watch::save::save_file;
 use diagnostic::{Diagnostics, Segment, Source, format_count_with_noun, has_errors};
 use generator::site::Inputs;
 use generator::site::TRANSLATIONS_DIR;
@@ -62,8 +62,8 @@ pub fn add_missing_translation_rows(options: &Options, language: &str) -> Result
 
         let before = inputs.content.files.get(&name);
         let before = before.map_or(texts.header.as_bytes(), Vec::as_slice);
-        disk::create_folder_if_missing(disk::parent_folder(&path))?;
-        disk::overwrite_keeping_permissions(&path, &append_rows(before, &texts.rows))?;
+        let table = append_rows(before, &texts.rows);
+        save_file(options, &inputs.content, &name, &table)?;
     }
 
     let n_texts = format_count_with_noun(texts.n_texts, "text");

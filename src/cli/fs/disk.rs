@@ -6,7 +6,7 @@ use crate::cli::failure::Failure;
 use crate::cli::fs::temporary;
 use crate::cli::terminal::paths::ShownPath;
 use diagnostic::format_thousands;
-use std::fs::{self, Metadata, OpenOptions, Permissions};
+use std::fs::{self, Metadata, OpenOptions};
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -114,23 +114,14 @@ fn wrong_file_type_error(path: &Path, found: &Metadata, expected: &str) -> Failu
 /// Writes a file and replaces any that is already there. Whoever reads it gets either the old one
 /// or the new one, and nothing is written through a link.
 pub fn write_atomically(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
-    write_atomically_with_permissions(path, bytes, None)
-        .map_err(|error| io_failure("write", path, &error))
-}
-
-fn write_atomically_with_permissions(
-    path: &Path,
-    bytes: &[u8],
-    permissions: Option<Permissions>,
-) -> io::Result<()> {
-    // The draft is in the same folder, because a rename cannot cross file systems.
-    let drafts = create_staging_folder(parent_folder(path))?;
-    let draft = drafts.path().join("draft");
-    fs::write(&draft, bytes)?;
-    if let Some(permissions) = permissions {
-        fs::set_permissions(&draft, permissions)?;
-    }
-    rename_with_retry(&draft, path)
+    let write = || {
+        // The draft is in the same folder, because a rename cannot cross file systems.
+        let drafts = create_staging_folder(parent_folder(path))?;
+        let draft = drafts.path().join("draft");
+        fs::write(&draft, bytes)?;
+        rename_with_retry(&draft, path)
+    };
+    write().map_err(|error| io_failure("write", path, &error))
 }
 
 /// Renames a file or a folder, and waits a little if another program has it open.
@@ -138,7 +129,8 @@ pub fn rename_with_retry(from: &Path, to: &Path) -> io::Result<()> {
     retry_while_in_use(|| fs::rename(from, to), std::thread::sleep)
 }
 
-fn retry_while_in_use(
+/// Repeats `attempt` for a while, as long as another program has its file open.
+pub fn retry_while_in_use(
     mut attempt: impl FnMut() -> io::Result<()>,
     mut wait: impl FnMut(Duration),
 ) -> io::Result<()> {
@@ -169,14 +161,6 @@ pub fn parent_folder(file: &Path) -> &Path {
         .parent()
         .filter(|folder| !folder.as_os_str().is_empty());
     folder.unwrap_or(Path::new("."))
-}
-
-/// Replaces a file of an author, which keeps its permissions. Fails if it is read-only.
-pub fn overwrite_keeping_permissions(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
-    check_writable(path)?;
-    let permissions = fs::metadata(path).map(|metadata| metadata.permissions());
-    write_atomically_with_permissions(path, bytes, permissions.ok())
-        .map_err(|error| io_failure("write", path, &error))
 }
 
 /// Fails if there is a file that we may not write. A rename would replace it anyway, because only

@@ -224,14 +224,15 @@ impl Watch<'_> {
     fn handle_editor_request(&mut self, EditorRequest { body, reply }: EditorRequest) {
         // Another program may have saved a file since the last event, or be saving one now.
         let request = String::from_utf8_lossy(&body);
-        let (response, has_changed) = match self.read_inputs_once_fully_written(&request) {
-            Ok(inputs) => {
-                let save = &mut |files: &[_]| save::save_files(self.options, files);
-                self.workspace.set_inputs(inputs);
-                self.workspace.handle_request(&body, save)
+        let (response, has_changed) = save::edit_latest_files(self.options, |save| {
+            match self.read_inputs_once_fully_written(&request) {
+                Ok(inputs) => {
+                    self.workspace.set_inputs(inputs);
+                    self.workspace.handle_request(&body, save)
+                }
+                Err(message) => (EditError::from_message(message).into(), false),
             }
-            Err(message) => (EditError::from_message(message).into(), false),
-        };
+        });
         let _ = reply.send(response);
         if has_changed {
             self.rebuild_if_changed();
