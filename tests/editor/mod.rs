@@ -5,6 +5,7 @@ pub mod cells;
 pub mod forms;
 pub mod language_server;
 pub mod meaning;
+pub mod other_programs;
 pub mod protocols;
 pub mod requests;
 pub mod server;

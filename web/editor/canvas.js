@@ -14,6 +14,7 @@
 import { make } from "../shared/make.js";
 import { findSameLetter } from "./caret.js";
 import { NEW_TITLE } from "./deck.js";
+import { findText } from "./moved_texts.js";
 
 export const SLIDE_WIDTH = 1280;
 const SLIDE_HEIGHT = 720;
@@ -100,6 +101,11 @@ export class Canvas {
     this.sheet.append(this.title.box, this.text.box, frame.element, this.#note);
     this.element.append(make("div", { class: "paper" }, this.sheet));
 
+    deck.followTexts(({ key, texts, hasMoves }) => {
+      const target = hasMoves && key === deck.selected && this.text.target();
+      const beat = target && this.text.field.hasFocus() && findText(texts, target)?.beat;
+      if (beat && beat !== frame.beat) frame.goToBeat(beat);
+    });
     new ResizeObserver(([entry]) => this.#scaleToFit(entry.contentRect)).observe(this.element);
     for (const name of ["focusin", "focusout"]) {
       this.sheet.addEventListener(name, () => setTimeout(() => this.draw()));

@@ -12,8 +12,16 @@
  * @property {StoryBeat[]} story
  * @property {FormKey[]} form
  * @property {ExerciseChoices} [exercise]
+ *
+ * @typedef {object} TextsNews the texts of a slide, as they have just been fetched
+ * @property {number} key
+ * @property {TextField[]} texts
+ * @property {boolean} isFirst whether this page has not seen any of them before
+ * @property {boolean} hasMoves whether one of them has another number now, or is gone
+ * @property {import("./moved_texts.js").Follow} follow
  */
 import { listenToBuilds } from "../shared/listen.js";
+import { compareTexts, hasMoves, withMissingLists } from "./moved_texts.js";
 import { IN_STUDIO, SERVER, send } from "./server.js";
 import { clearToasts } from "./widgets.js";
 
@@ -68,6 +76,11 @@ export class Deck extends EventTarget {
   /** New slides that the server does not have yet. @type {Set<Slide>} */
   #pending = new Set();
   #isRefreshQueued = false;
+  /**
+   * The texts that each slide had last, by which its targets are counted.
+   * @type {Map<number, import("./moved_texts.js").Text[]>}
+   */
+  #texts = new Map();
   /** Sends what has been typed, so that an action comes after it. */
   flush = () => {};
   /**
@@ -104,6 +117,14 @@ export class Deck extends EventTarget {
   follow(draw) {
     this.addEventListener("change", draw);
     draw();
+  }
+
+  /**
+   * Calls `listener` before anything is drawn with the new texts of a slide.
+   * @type {(listener: (news: TextsNews) => void, signal?: AbortSignal) => void}
+   */
+  followTexts(listener, signal) {
+    this.addEventListener("texts", (/** @type {any} */ { detail }) => listener(detail), { signal });
   }
 
   /** @returns {Slide | undefined} */
@@ -405,15 +426,39 @@ export class Deck extends EventTarget {
     this.changed();
   }
 
-  /** @type {(slide: Slide) => Promise<Details>} */
+  /** The texts of a slide when its details were last fetched. @param {number} key */
+  knownTexts(key) {
+    return this.#texts.get(key) ?? [];
+  }
+
+  /**
+   * The event `texts` tells drafts and fields where the texts of the slide are now.
+   * @type {(slide: Slide) => Promise<Details>}
+   */
   async fetchDetails(slide) {
-    const { key, scene, page } = slide;
+    const { key, id, scene, page } = slide;
     if (!scene) return { key, texts: [], story: [], form: [] };
     const [{ texts = [] }, { story = [] }, { keys: form = [], exercise }] = await Promise.all([
-      this.ask({ do: "texts", page: this.pathOf(slide) }),
-      this.ask({ do: "story", page: page ?? "" }),
+      this.ask({ do: "texts", slide: id, page: this.pathOf(slide) }),
+      this.ask({ do: "story", slide: id, page: page ?? "" }),
       this.ask({ do: "form", scene }),
     ]);
-    return { key, texts, story, form, exercise };
+    const details = { key, texts, story, form, exercise };
+    const old = this.knownTexts(key);
+    this.#texts.set(key, withMissingLists(old, texts));
+    if (key === this.selected) this.details = details;
+
+    const follow = compareTexts(old, texts);
+    /** @type {TextsNews} */
+    const detail = {
+      texts,
+      isFirst: !old.length,
+      hasMoves: hasMoves(old, texts),
+      key,
+      follow: (target) => ("slide" in target && target.slide === key ? follow(target) : target),
+    };
+    this.dispatchEvent(new CustomEvent("texts", { detail }));
+    this.changed();
+    return details;
   }
 }

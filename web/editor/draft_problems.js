@@ -8,6 +8,7 @@
  * @typedef {Pick<Entry, "slide" | "from"> & { file?: string }} Place where a draft was typed
  */
 import { joinRepairs, protocolFile, SCENES_FILE } from "./deck.js";
+import { REMOVED_LABEL } from "./drafts.js";
 import { calloutOf, deduplicate, describeProblem, parseSetting } from "./problem_entry.js";
 import { toast } from "./widgets.js";
 
@@ -24,12 +25,14 @@ export function describeDraft(editor, draft) {
   const discard = () => drafts.discard(target);
 
   const isStuck = error || draft.needsConsent || (target.kind === "local" && text);
-  if ("slide" in target && !slide && isStuck) {
+  const isRemoved = target.kind === "field" && target.label === REMOVED_LABEL;
+  if ("slide" in target && (!slide || isRemoved) && isStuck) {
     const fixes = [
       { label: "Put it on a new slide", run: () => moveToNewSlide(editor, target, text) },
       { label: "Discard it", run: discard },
     ];
-    return [{ message: "The slide on which you typed this is gone.", quote: text, fixes }];
+    const place = slide ? "text in" : "slide on";
+    return [{ message: `The ${place} which you typed this is gone.`, quote: text, fixes }];
   }
 
   if (draft.needsConsent) {

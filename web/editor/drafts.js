@@ -2,11 +2,12 @@
  * Saves what is typed. Every keystroke first becomes a draft in the browser, and a draft ends only
  * when the files have its text, or when its author discards it.
  *
- * @import { Deck, Details } from "./deck.js"
+ * @import { Deck, Details, TextsNews } from "./deck.js"
  * @import { Answer, Draft, Target } from "./types.js"
  */
 import { rejection } from "../shared/errors.js";
 import { storeDrafts, takeStoredDrafts } from "./draft_storage.js";
+import { findByWords, findText, wordsOf } from "./moved_texts.js";
 import { rebase } from "./rebase.js";
 import { DIAGRAM_KINDS } from "../shared/diagram_kinds.js";
 import { HAS_OWN_SCRIPTS } from "./server.js";
@@ -21,18 +22,12 @@ export const VIEW_KEYS = ["picture", ...DIAGRAM_KINDS.map(([name]) => name)];
 /** @param {Target} target */
 export const idOf = (target) => JSON.stringify(Object.entries(target).sort());
 
-/**
- * @type {(details: Details | undefined, target: Target) =>
- *   import("../shared/api.js").TextField | void}
- */
-const findField = (details, target) =>
-  target.kind === "field"
-    ? details?.texts.filter(
-        ({ called }) =>
-          // In a translation, the original follows the label.
-          called === target.label || called.startsWith(`${target.label}: `),
-      )[target.nth]
-    : undefined;
+/** The label of a draft whose sentence or answer has been removed. No text has it. */
+export const REMOVED_LABEL = "removed text";
+
+/** A new place for such a draft. @type {(slide: number) => Target} */
+export const removedTarget = (slide) =>
+  ({ kind: "field", slide, label: REMOVED_LABEL, nth: Math.random() });
 
 export class Drafts {
   /** @type {Map<string, Draft>} */
@@ -42,7 +37,7 @@ export class Drafts {
   /**
    * The last text that was saved in each place, as typed and as the files have it. They can differ
    * in spaces, which must not disappear under the cursor.
-   * @type {Map<string, { typed: string, saved: string }>}
+   * @type {Map<string, { target: Target, typed: string, saved: string }>}
    */
   #echoes = new Map();
   #last = { id: "", at: 0, group: "" };
@@ -53,6 +48,44 @@ export class Drafts {
   constructor(deck) {
     this.deck = deck;
     deck.flush = () => [...this.#timers.keys()].forEach((draft) => this.#enqueue(draft));
+    deck.followTexts((news) => this.#followTexts(news));
+  }
+
+  /** Keeps each draft with its sentence or answer. @param {TextsNews} news */
+  #followTexts({ key, texts, isFirst, follow }) {
+    const drafts = this.all;
+    for (const draft of drafts) {
+      const { target } = draft;
+      if (!("slide" in target) || target.slide !== key) continue;
+      const moved = isFirst ? findByWords(draft, texts) : follow(target);
+      draft.target = moved ?? removedTarget(key);
+      if (this.#last.id === idOf(target)) this.#last.id = idOf(draft.target);
+      this.#rememberWords(draft);
+    }
+    this.#drafts = new Map();
+    for (const draft of drafts) this.#add(draft);
+
+    const echoes = [...this.#echoes.values()];
+    this.#echoes = new Map(echoes.flatMap((echo) => {
+      const target = follow(echo.target);
+      return target ? [[idOf(target), { ...echo, target }]] : [];
+    }));
+    this.isStored = storeDrafts(this.deck, this.all);
+  }
+
+  /** @param {Draft} draft */
+  #rememberWords(draft) {
+    const { target } = draft;
+    const text = "slide" in target && findText(this.deck.knownTexts(target.slide), target);
+    if (text) draft.words = wordsOf(text);
+  }
+
+  /** @param {Draft} draft */
+  #add(draft) {
+    // Two closed tabs may have a draft for the same place. The second then needs a new home.
+    const isTaken = this.#drafts.has(idOf(draft.target));
+    if (isTaken) draft.target = { kind: "cell", slide: -Math.random(), column: "subtitle" };
+    this.#drafts.set(idOf(draft.target), draft);
   }
 
   /** Takes over the drafts of an earlier page, and tries to save them. */
@@ -60,10 +93,10 @@ export class Drafts {
     for (const draft of await takeStoredDrafts(this.deck)) {
       // The deck's own scripts can write to the same storage, and must not get to write files.
       draft.needsConsent = HAS_OWN_SCRIPTS && draft.target.kind !== "local";
-      // Two closed tabs may have a draft for the same place. The second then needs a new home.
-      const isTaken = this.#drafts.has(idOf(draft.target));
-      if (isTaken) draft.target = { kind: "cell", slide: -Math.random(), column: "subtitle" };
-      this.#drafts.set(idOf(draft.target), draft);
+      if ("slide" in draft.target) {
+        draft.target = findByWords(draft, this.deck.knownTexts(draft.target.slide));
+      }
+      this.#add(draft);
       this.#enqueue(draft);
     }
     this.#store();
@@ -96,7 +129,7 @@ export class Drafts {
       case "file":
         return deck.files.get(target.file) ?? "";
       case "field":
-        return findField(own, target)?.written ?? "";
+        return findText(own?.texts ?? [], target)?.written ?? "";
       case "key":
         return JSON.stringify(
           own?.form.find(({ path }) => `${path}` === `${target.path}`)?.value ?? null,
@@ -138,6 +171,7 @@ export class Drafts {
       group: this.#last.group,
     });
     written.needsConsent = false;
+    this.#rememberWords(written);
     // Its author has only seen the values that the earlier text gave.
     written.accept = undefined;
     this.#drafts.set(id, written);
@@ -199,13 +233,15 @@ export class Drafts {
 
   /** @type {(draft: Draft) => Promise<void>} */
   async #save(draft) {
-    const { target, text, sent } = draft;
+    if (this.find(draft.target) !== draft || draft.needsConsent) return;
+    const texts = await this.#fetchTexts(draft);
+    const { text, sent } = draft;
+    if (this.find(draft.target) !== draft) return;
     // What was typed during an undo has to wait for that.
-    if (this.find(target) !== draft || draft.needsConsent) return;
     if (draft.shownAtUndo !== undefined && this.deck.nReverts) return void this.#enqueue(draft);
     draft.sent = text;
     this.#store();
-    const response = await this.#send(draft, text);
+    const response = await this.#send(draft, text, texts);
 
     // The other version is the author's own if a response was missed, or an undo was under way.
     const current = response.error?.kind === "conflict" ? response.error.current : undefined;
@@ -225,8 +261,30 @@ export class Drafts {
     this.#store();
   }
 
-  /** @type {(draft: Draft, text: string) => Promise<Answer<"set_cell">>} */
-  async #send({ target, before, group, remove, accept }, text) {
+  /**
+   * Asks for the texts of a draft's slide if it knows its place by a number, which another program
+   * may just have changed. The draft then has its new number.
+   * @type {(draft: Draft) => Promise<Answer<"texts"> | undefined>}
+   */
+  async #fetchTexts({ target }) {
+    const { deck } = this;
+    const isOfStory = target.kind === "key" && target.path[2] === "story";
+    const slide = (target.kind === "field" || isOfStory) && deck.find(target.slide);
+    if (!slide) return undefined;
+
+    const response = await deck.ask({ do: "texts", slide: slide.id, page: deck.pathOf(slide) });
+    const known = deck.knownTexts(slide.key);
+    const isKnown = response.texts?.every(({ called, written }, index) =>
+      called === known[index]?.called && written === known[index].written);
+    if (response.error || isKnown) return response;
+    return { ...response, texts: (await deck.fetchDetails(slide)).texts };
+  }
+
+  /**
+   * @type {(draft: Draft, text: string, listed: Answer<"texts"> | undefined)
+   *   => Promise<Answer<"set_cell">>}
+   */
+  async #send({ target, before, group, remove, accept }, text, listed) {
     const { deck } = this;
     const common = { before, text, group, remove, accept };
     if (target.kind === "setting") return deck.ask({ do: "set_setting", ...target, ...common });
@@ -255,11 +313,10 @@ export class Drafts {
       });
     }
 
-    const page = deck.pathOf(slide);
-    const { texts, error } = await deck.ask({ do: "texts", page });
-    if (error) return { type: "error", error };
-    const field = findField({ key: slide.key, texts, story: [], form: [] }, target);
+    if (listed?.error) return listed;
+    const field = findText(listed?.texts ?? [], target);
     if (!field) return rejection("this text is no longer in the deck");
+    const page = deck.pathOf(slide);
     return deck.ask({ do: "set_text", slide: slide.id, page, spot: field.spot, ...common });
   }
 
@@ -269,18 +326,21 @@ export class Drafts {
    */
   async #settle(draft, text, { outline }) {
     const { deck } = this;
-    const { target } = draft;
+    let { target } = draft;
     if (outline) deck.adopt(outline);
     if (target.kind === "file") deck.files.set(target.file, text);
     const slide = (target.kind === "field" || target.kind === "key") && deck.find(target.slide);
+    // However much the text has changed, it is the same one.
+    const known = slide && target.kind === "field" && findText(deck.knownTexts(slide.key), target);
+    if (known) known.written = text;
     const details = slide ? await deck.fetchDetails(slide) : deck.details;
-    if (details?.key === deck.selected) deck.details = details;
+    ({ target } = draft);
 
     draft.before = this.saved(target, details);
     // A repair may have removed a part of the value, which must then leave the form, too.
     const typed = target.kind === "key" && draft.remove?.length ? draft.before : text;
     draft.remove = draft.accept = undefined;
-    this.#echoes.set(idOf(target), { typed, saved: draft.before });
+    this.#echoes.set(idOf(target), { target, typed, saved: draft.before });
     if (draft.text === text && this.find(target) === draft) this.#drafts.delete(idOf(target));
   }
 }

@@ -34,6 +34,21 @@ export class Inputs {
     this.deck = deck;
     this.drafts = drafts;
     deck.addEventListener("change", () => this.sync());
+    deck.followTexts(({ follow }) => this.#followTexts(follow));
+  }
+
+  /**
+   * Keeps the field in which the author is typing with its text. If that is gone, the next keys
+   * must not reach its neighbour.
+   * @param {import("./moved_texts.js").Follow} follow
+   */
+  #followTexts(follow) {
+    const { focused } = this;
+    const target = focused?.target();
+    if (!focused || !target) return;
+    const moved = follow(target);
+    if (!moved) focused.field.element.blur();
+    else if (moved !== target) focused.moveTo(moved);
   }
 
   sync() {
@@ -73,8 +88,9 @@ export class Inputs {
   }
 
   /**
-   * Makes a field for Markdown. Its place may change, as when another slide is selected.
-   * @param {() => Target | undefined} target
+   * Makes a field for Markdown. With a function, its place may change, as when another slide is
+   * selected.
+   * @param {Target | (() => Target | undefined)} target
    * @param {{ format: "line" | "block" | "notes", label: string, placeholder?: string,
    *   onEnter?: () => void }} options
    * @returns {BoundField}
@@ -97,7 +113,7 @@ export class Inputs {
       loadDiagram: async (file) => (await this.deck.ask({ do: "image", file })).diagram,
     });
     const sync = () => {
-      const next = target();
+      const next = typeof target === "function" ? target() : target;
       const reset = !next || !bound || idOf(next) !== idOf(bound);
       const text = next ? this.drafts.read(next) : "";
       if ((!next && !bound) || (!reset && text === shown)) return;
@@ -107,12 +123,29 @@ export class Inputs {
     /** @param {Target} place */
     const moveTo = (place) => {
       bound = place;
-      target = () => place;
+      if (typeof target !== "function") target = place;
     };
     const made = { field, box, target: () => bound, sync, moveTo };
     this.#fields.add(made);
     sync();
     return made;
+  }
+
+  /**
+   * Returns the box of a field in a list that is being drawn anew. The one in which the author is
+   * typing stays, with its cursor and a space at its end.
+   * @type {(target: Target, options: Parameters<Inputs["rich"]>[1]) => HTMLElement}
+   */
+  listItem(target, options) {
+    const { focused } = this;
+    const typedIn = !focused?.box.closest(".canvas") && focused?.target();
+    const isTypedIn = focused && typedIn && idOf(typedIn) === idOf(target);
+    if (!isTypedIn) return this.rich(target, options).box;
+
+    focused.field.element.setAttribute("aria-label", options.label);
+    // A field loses the focus when it moves to the new list.
+    queueMicrotask(() => focused.field.focus());
+    return focused.box;
   }
 
   /**

@@ -6,6 +6,7 @@
  * @import { Editor } from "./types.js"
  */
 import { find, make } from "../shared/make.js";
+import { removedTarget } from "./drafts.js";
 import { shownTexts } from "./shown_texts.js";
 import { button, labelled, openDialog } from "./widgets.js";
 
@@ -60,11 +61,17 @@ export function startLabels(editor) {
 function openLabel({ deck, drafts }, text) {
   const label = text.called;
   const nth = deck.current?.texts.filter(({ called }) => called === label).indexOf(text) ?? 0;
-  const target = /** @type {const} */ ({ kind: "field", slide: deck.selected, label, nth });
+  const slide = deck.selected;
+  /** @type {import("./types.js").Target} */
+  let target = { kind: "field", slide, label, nth };
+  const closed = new AbortController();
+  deck.followTexts(({ follow }) => {
+    target = follow(target) ?? removedTarget(slide);
+  }, closed.signal);
   const input = make("input", { type: "text", autofocus: "", "data-own-undo": "" });
-  input.value = drafts.read(target);
+  const shown = (input.value = drafts.read(target));
   // Half a name could be that of something else, so it is saved only at the end.
-  const save = () => input.value !== drafts.read(target) && drafts.write(target, input.value);
+  const save = () => input.value !== shown && drafts.write(target, input.value);
   input.addEventListener("keydown", (event) => {
     if (event.key === "Enter" && !event.isComposing) dialog.close();
   });
@@ -82,9 +89,9 @@ function openLabel({ deck, drafts }, text) {
   );
   dialog.classList.add("small");
   input.select();
-  addEventListener("pagehide", save);
+  addEventListener("pagehide", save, { signal: closed.signal });
   dialog.addEventListener("close", () => {
-    removeEventListener("pagehide", save);
+    closed.abort();
     save();
   });
 }

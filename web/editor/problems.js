@@ -36,7 +36,7 @@ export function listProblems(editor) {
   for (const problem of deduplicate(listBuildProblems(editor))) {
     entries.push(describeProblem(editor, problem, (repair) => repairLesson(editor, repair)));
   }
-  return entries;
+  return [...entries, ...offerOverwrittenTexts(editor)];
 }
 
 /**
@@ -109,6 +109,18 @@ function describeFailedAction(editor) {
     entry.fixes.push({ label: "Never mind", run: () => forgetFailure(editor) });
   }
   return entries;
+}
+
+/** @type {(editor: Editor) => Entry[]} */
+function offerOverwrittenTexts({ deck }) {
+  return (deck.outline?.overwritten ?? []).map(({ id, file, text }) => ({
+    message: `Another program has saved \`${file}\` without this text of yours:`,
+    quote: text,
+    fixes: [
+      { label: "Put it back", run: () => deck.edit(() => ({ do: "restore_overwritten", id })) },
+      { label: "Leave it out", run: () => deck.edit(() => ({ do: "discard_overwritten", id })) },
+    ],
+  }));
 }
 
 /** @param {Editor} editor */

@@ -1,14 +1,12 @@
 /** Moves what was typed onto a text that an undo has changed at the same time. */
+import { countEqualEnds } from "./moved_texts.js";
 
 /**
  * The one stretch in which two texts differ.
  * @type {(before: string, after: string) => { from: number, to: number, insert: string }}
  */
 function findChange(before, after) {
-  const shorter = Math.min(before.length, after.length);
-  let [prefix, suffix] = [0, 0];
-  while (prefix < shorter && before[prefix] === after[prefix]) prefix += 1;
-  while (prefix + suffix < shorter && before.at(-1 - suffix) === after.at(-1 - suffix)) suffix += 1;
+  const [prefix, suffix] = countEqualEnds(before, after);
   const insert = after.slice(prefix, after.length - suffix);
   return { from: prefix, to: before.length - suffix, insert };
 }

@@ -6,7 +6,6 @@
  * @import { Editor, Target } from "./types.js"
  */
 import { make } from "../shared/make.js";
-import { idOf } from "./drafts.js";
 import { makeKeyControl } from "./form.js";
 import { parseSetting } from "./problem_entry.js";
 import { listBuildProblems, toSentence } from "./problems.js";
@@ -14,6 +13,9 @@ import { button, toast } from "./widgets.js";
 
 /** @type {StoryBeat} */
 const NEW_BEAT = { say: "…", does: [], until: [], changes: [], is_unchecked: false, happens: [] };
+
+/** The controls for the keys of a sentence. Its own field follows it by itself. */
+const INPUTS = "input, textarea, select";
 
 /**
  * New sentences that the server does not have yet.
@@ -50,6 +52,36 @@ export function drawBeats(editor, story) {
 export function markCurrentBeat({ frame }, parent) {
   const items = parent.querySelectorAll(".beats > li");
   items.forEach((item, index) => item.classList.toggle("current", index + 1 === frame.beat));
+}
+
+/**
+ * Keeps the cursor in its sentence, and the slide at it, when sentences have moved. Call it before
+ * the list is drawn anew.
+ * @type {(editor: Editor, parent: Element, follow: import("./moved_texts.js").Follow) => void}
+ */
+export function followTypedBeat(editor, parent, follow) {
+  const input = /** @type {HTMLInputElement} */ (document.activeElement);
+  const listItems = () => [...parent.querySelectorAll(".beats > li")];
+  const listInputs = (/** @type {Element} */ item) => [...item.querySelectorAll(INPUTS)];
+  const index = listItems().findIndex((item) => listInputs(item).includes(input));
+  if (index < 0 || pendingBeats.size) return;
+
+  const target = targetOf(editor.deck.selected, index);
+  const moved = follow(target);
+  if (moved === target) return;
+  if (moved?.kind !== "field") return input.blur();
+
+  const to = Number(moved.label.split(" ")[1]) - 1;
+  const nth = listInputs(listItems()[index]).indexOf(input);
+  const { selectionStart, selectionEnd } = input;
+  queueMicrotask(() => {
+    const item = listItems()[to];
+    // Only the current sentence shows all its keys.
+    item?.classList.add("current");
+    const next = /** @type {HTMLInputElement | undefined} */ (item && listInputs(item)[nth]);
+    next?.focus();
+    if (typeof selectionStart === "number") next?.setSelectionRange(selectionStart, selectionEnd);
+  });
 }
 
 /** The hints about sentences of the selected slide. @param {Editor} editor */
@@ -106,14 +138,9 @@ function showBeat({ frame }, index) {
 
 /** @type {(editor: Editor, text: string, index: number) => HTMLElement} */
 function drawSentence({ deck, inputs }, text, index) {
-  const target = targetOf(deck.selected, index);
-  // The field in which the author is typing stays, with its cursor and a space at its end.
-  const { focused } = inputs;
-  const typedIn = focused?.box.closest(".beats") && focused.target();
-  if (focused && typedIn && idOf(typedIn) === idOf(target)) return focused.box;
-
   const format = text.includes("\n") ? "block" : "line";
-  return inputs.rich(() => target, { format, label: `Sentence ${index + 1}` }).box;
+  const label = `Sentence ${index + 1}`;
+  return inputs.listItem(targetOf(deck.selected, index), { format, label });
 }
 
 /** @type {(editor: Editor, story: StoryBeat[], index: number) => HTMLElement} */
@@ -148,7 +175,7 @@ function addBeat(editor, story, index, tools) {
   const slide = deck.selected;
   /** @type {Target} */
   const provisional = { kind: "field", slide, label: "new sentence", nth: Date.now() };
-  const bound = inputs.rich(() => provisional, { format: "line", label: `Sentence ${index + 1}` });
+  const bound = inputs.rich(provisional, { format: "line", label: `Sentence ${index + 1}` });
   const pending = { slide, index, item: make("li", {}, bound.box) };
   pendingBeats.add(pending);
   tools.closest("li")?.after(pending.item);
@@ -187,7 +214,7 @@ async function connectField({ deck, drafts }, bound, key, index) {
  */
 function rearrange(editor, story, change) {
   const { deck } = editor;
-  // A draft knows its sentence only by its number.
+  // Among equal sentences, a draft could lose its own.
   if (hasRefusedDraft(editor)) {
     toast("First correct or discard the sentence that could not be saved.");
     return undefined;

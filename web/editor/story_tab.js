@@ -20,7 +20,8 @@ import { prepareGame, startClaim, startOpening } from "./moment.js";
 import { startQuestion } from "./question.js";
 import { RECORDING, startRecorder } from "./recorder.js";
 import {
-  countPendingBeats, drawBeats, isOfSentence, listAdvice, markCurrentBeat, untickOtherMoments,
+  countPendingBeats, drawBeats, followTypedBeat, isOfSentence, listAdvice, markCurrentBeat,
+  untickOtherMoments,
 } from "./story_beats.js";
 import { button, fold, hint, labelled, redrawer, section, toast } from "./widgets.js";
 
@@ -43,6 +44,8 @@ export function makeStoryTab(editor) {
   const redraw = redrawer(list);
   /** @type {Tool | undefined} */
   let tool;
+  /** How often texts have moved, which the rest of the signature may not show. */
+  let nMoves = 0;
 
   const close = () => {
     const old = tool;
@@ -75,9 +78,15 @@ export function makeStoryTab(editor) {
       return redraw([slide?.key, slide?.scene, note], drawNote);
     }
     if (!current) return redraw("loading", () => []);
-    redraw(signatureOf(editor, slide, current), () => drawTab(editor, slide, current.story, open));
+    const signature = [nMoves, signatureOf(editor, slide, current)];
+    redraw(signature, () => drawTab(editor, slide, current.story, open));
     markCurrentBeat(editor, list);
   };
+  deck.followTexts(({ key, hasMoves, follow }) => {
+    if (!hasMoves || key !== deck.selected) return;
+    nMoves += 1;
+    followTypedBeat(editor, list, follow);
+  });
   frame.addEventListener("update", () => markCurrentBeat(editor, list));
   list.addEventListener("change", untickOtherMoments, true);
   return { element, draw, open, close };
@@ -250,8 +259,8 @@ function drawQuestion(editor, slide, open) {
   const canRewrite = !!rightAnswer?.every(([name]) => ["say", "when", "right"].includes(name));
   const answers = tables.map((answer, index) => {
     const label = `answer ${index + 1}`;
-    const { box } =
-      inputs.rich(() => ({ kind: "field", slide: key, label, nth: 0 }), { format: "line", label });
+    const box =
+      inputs.listItem({ kind: "field", slide: key, label, nth: 0 }, { format: "line", label });
     return labelled(`Answer ${index + 1}${answer === rightAnswer ? " (right)" : ""}`, box);
   });
 

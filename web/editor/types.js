@@ -32,6 +32,7 @@
  * @property {Target} target
  * @property {string} before the saved text from which its author started
  * @property {string} text
+ * @property {string} [words] those of its sentence or answer, by which a later page finds that
  * @property {string} [sent] the text of the last request, whose response may have been missed
  * @property {string} [shownAtUndo] the text from which typing went on while an undo was under way
  * @property {string[][]} [remove] the keys that its author has agreed to remove for it

@@ -371,7 +371,7 @@ remove?: Array<Array<string>>,
 /**
  * The scenes whose stories are still true after an edit, although it alters their `changes`.
  */
-accept?: Array<string>, } & ({ "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "violation", page: string, } | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "rename_protocol" } & RenameProtocolRequest | { "do": "copy_protocol" } & CopyProtocolRequest | { "do": "delete_protocol" } & DeleteProtocolRequest | { "do": "leave_out" } & LeaveOutRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "import_pdf", document: PdfDocument, } | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "accept_story" } & AcceptStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "search", is_on: boolean, });
+accept?: Array<string>, } & ({ "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "violation", page: string, } | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "rename_protocol" } & RenameProtocolRequest | { "do": "copy_protocol" } & CopyProtocolRequest | { "do": "delete_protocol" } & DeleteProtocolRequest | { "do": "leave_out" } & LeaveOutRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "import_pdf", document: PdfDocument, } | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "accept_story" } & AcceptStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "restore_overwritten", id: number, } | { "do": "discard_overwritten", id: number, } | { "do": "search", is_on: boolean, });
 
 /**
  * The errors of a build as text, for display on a page.
@@ -976,7 +976,11 @@ flags: Array<[string, string, boolean]>,
 /**
  * What undo and redo would do.
  */
-history: HistoryStatus, };
+history: HistoryStatus,
+/**
+ * The texts from the editor that other programs have overwritten, oldest first.
+ */
+overwritten: Array<OverwrittenText>, };
 
 /**
  * A row of the table of slides.
@@ -1018,6 +1022,23 @@ scene: string | null,
  * The name of the protocol that the scene plays.
  */
 protocol: string | null, };
+
+/**
+ * What one save by another program has removed of the author's edits.
+ */
+export type OverwrittenText = {
+/**
+ * Identifies it in requests.
+ */
+id: number,
+/**
+ * The name of the file.
+ */
+file: string,
+/**
+ * The cells or lines that are lost.
+ */
+text: string, };
 
 /**
  * An actor as the page shows it at one moment.
@@ -1307,7 +1328,7 @@ candidates: Array<string>, };
 /**
  * A request from the editor. A `page` is a path such as `intro.html` or `de/intro.html`.
  */
-export type Request = { "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "violation", page: string, } | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "rename_protocol" } & RenameProtocolRequest | { "do": "copy_protocol" } & CopyProtocolRequest | { "do": "delete_protocol" } & DeleteProtocolRequest | { "do": "leave_out" } & LeaveOutRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "import_pdf", document: PdfDocument, } | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "accept_story" } & AcceptStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "search", is_on: boolean, };
+export type Request = { "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "violation", page: string, } | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "rename_protocol" } & RenameProtocolRequest | { "do": "copy_protocol" } & CopyProtocolRequest | { "do": "delete_protocol" } & DeleteProtocolRequest | { "do": "leave_out" } & LeaveOutRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "import_pdf", document: PdfDocument, } | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "accept_story" } & AcceptStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "restore_overwritten", id: number, } | { "do": "discard_overwritten", id: number, } | { "do": "search", is_on: boolean, };
 
 /**
  * The response to a request from the editor.

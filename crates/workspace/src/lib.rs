@@ -128,6 +128,8 @@ impl Workspace {
             != (&inputs.content, &inputs.templates, &inputs.checks)
         {
             self.parsed.clear();
+            self.history
+                .record_outside_change(&old.content, &inputs.content);
         }
         self.inputs = inputs;
     }

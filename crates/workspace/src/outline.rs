@@ -3,6 +3,7 @@
 //! It is read from the table, so it also has hidden slides, and works while the deck has errors.
 
 use crate::deck_files::{SETTINGS_FILE, protocol_name};
+use crate::history::History;
 use crate::parsed::ParsedDeck;
 use crate::slice::{SCENES_FILE, decode_text_file};
 use crate::slide_tracker::SlideId;
@@ -35,6 +36,20 @@ pub struct Outline {
     pub flags: Vec<(&'static str, &'static str, bool)>,
     /// What undo and redo would do.
     pub history: HistoryStatus,
+    /// The texts from the editor that other programs have overwritten, oldest first.
+    pub overwritten: Vec<OverwrittenText>,
+}
+
+/// What one save by another program has removed of the author's edits.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct OverwrittenText {
+    /// Identifies it in requests.
+    pub id: u32,
+    /// The name of the file.
+    pub file: String,
+    /// The cells or lines that are lost.
+    pub text: String,
 }
 
 /// Describes the edits that undo and redo would affect next.
@@ -76,7 +91,7 @@ pub fn build_outline(
     inputs: &Inputs,
     deck: &ParsedDeck,
     ids: Vec<SlideId>,
-    history: HistoryStatus,
+    history: &History,
 ) -> Outline {
     let parsed = deck.content.deck.as_ref();
     let files = inputs.content.files.keys();
@@ -89,7 +104,8 @@ pub fn build_outline(
         protocols: protocols.map(String::from).collect(),
         languages: languages.into_iter().map(String::from).collect(),
         flags: list_flag_columns(),
-        history,
+        history: history.status(),
+        overwritten: history.list_overwritten(&inputs.content),
     }
 }
 

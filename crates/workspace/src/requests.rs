@@ -210,6 +210,8 @@ impl Workspace {
 
             Request::Undo => self.undo(context)?,
             Request::Redo => self.redo(context)?,
+            Request::RestoreOverwritten { id } => self.restore_overwritten(id, context)?,
+            Request::DiscardOverwritten { id } => self.discard_overwritten(id, language),
             Request::Search { is_on } => {
                 self.rebuilder.set_searching(is_on);
                 Response::Search
@@ -322,6 +324,26 @@ impl Workspace {
         Ok(Response::Redo { redone, outline })
     }
 
+    fn restore_overwritten(
+        &mut self,
+        id: u32,
+        context: &mut Context<'_, '_>,
+    ) -> Result<Response, EditError> {
+        let edit = self.history.edit_to_restore(id)?;
+        let mut response = self.commit(&*edit, context)?;
+        self.history.discard_overwritten(id);
+        if let Response::Saved { outline, .. } = &mut response {
+            outline.overwritten.retain(|text| text.id != id);
+        }
+        Ok(response)
+    }
+
+    fn discard_overwritten(&mut self, id: u32, language: Option<&str>) -> Response {
+        self.history.discard_overwritten(id);
+        let outline = self.outline(language);
+        Response::Outline { outline }
+    }
+
     fn reparse_outline(&mut self, language: Option<&str>) -> Outline {
         self.parsed.clear();
         self.outline(language)
@@ -330,7 +352,7 @@ impl Workspace {
     fn outline(&mut self, language: Option<&str>) -> Outline {
         let deck = self.parsed.get_or_parse(&mut self.inputs, language);
         let ids = self.slides.track_all(deck);
-        build_outline(&self.inputs, deck, ids, self.history.status())
+        build_outline(&self.inputs, deck, ids, &self.history)
     }
 
     fn update_tracked_slides(&mut self) {

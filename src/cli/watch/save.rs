@@ -284,7 +284,7 @@ mod tests {
         (folder, options)
     }
 
-    /// Sets the title, while another program adds a line after each of the first `n_saves` readings.
+    /// Sets the title, while another program adds a line after the first `n_saves` readings.
     /// Returns whether the title was saved, and the file.
     fn set_title_between_saves(mut n_saves: usize) -> (bool, String) {
         let (folder, options) = create_deck();

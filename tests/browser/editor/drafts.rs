@@ -141,6 +141,44 @@ pub async fn changes_from_elsewhere_lose_no_text(browser: &mut Browser) {
     close_editor(editor, &watched).await;
 }
 
+/// A text editor saves a copy of the table from before the typing.
+pub async fn overwritten_text_is_offered_back(browser: &mut Browser) {
+    let watched = watch_text_deck(&[("Reads", "Ask"), ("Writes", "Tell")]);
+    let editor = open_editor(browser, &watched, 2).await;
+    editor.focus_end(TEXT).await;
+    editor.type_text(" two servers").await;
+    assert_saved(editor, &watched, "slides.tsv", "Ask two servers").await;
+
+    let theirs = make_table(&[("Reads", "Ask"), ("Writes", "Tell all")]);
+    watched.save_file("slides.tsv", &theirs);
+    editor.wait_for_text(PROBLEMS, "Ask two servers").await;
+    editor.reload().await;
+    editor.click_control("Put it back").await;
+    let both = theirs.replace("Ask", "Ask two servers");
+    assert_eq!(read_saved(editor, &watched, "slides.tsv").await, both);
+    editor.wait_for_text(".checks", "All checks pass").await;
+    close_editor(editor, &watched).await;
+}
+
+/// Another program inserts a sentence above the one with the cursor.
+pub async fn typing_follows_its_sentence(browser: &mut Browser) {
+    let watched = watch_playing_deck();
+    let editor = open_editor(browser, &watched, 3).await;
+    editor.click_control("Story").await;
+    editor.focus_end("[aria-label='Sentence 2']").await;
+    editor.type_text(" one").await;
+    let scenes = read_saved(editor, &watched, "scenes.toml").await;
+
+    let scenes = scenes.replace("story = [\n", "story = [\n  { say = \"First.\" },\n");
+    watched.save_file("scenes.toml", &scenes);
+    editor.wait_for_text(".beats", "First.").await;
+    editor.wait_for_focus("[aria-label='Sentence 3']").await;
+    editor.type_text(" two").await;
+    let saved = read_saved(editor, &watched, "scenes.toml").await;
+    assert_eq!(saved, scenes.replace("Look. one", "Look. one two"));
+    close_editor(editor, &watched).await;
+}
+
 /// What is typed while the server is away reaches its slide, whether the page stays open or not.
 pub async fn stopped_server_loses_nothing(browser: &mut Browser) {
     let mut watched = watch_text_deck(&[("Reads", "Ask"), ("Writes", "Tell")]);

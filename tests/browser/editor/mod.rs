@@ -43,6 +43,8 @@ in_engine! { chromium, CHROMIUM:
     code::highlights_diagnostics_and_completions,
     drafts::drafts_outlive_their_page,
     drafts::changes_from_elsewhere_lose_no_text,
+    drafts::overwritten_text_is_offered_back,
+    drafts::typing_follows_its_sentence,
     drafts::stopped_server_loses_nothing,
     drafts::missing_code_editor_is_reported,
     drafts::every_delete_counts_on_a_slow_server,

@@ -26,7 +26,7 @@ use table::toml_patch::read_value;
 use table::toml_value::KeyValue;
 
 /// The title of a slide that has just been added. `web/editor/deck.js` has the same.
-const NEW_TITLE: &str = "New slide";
+pub(crate) const NEW_TITLE: &str = "New slide";
 
 /// An entry in the list of all slides.
 #[derive(Debug, Serialize)]

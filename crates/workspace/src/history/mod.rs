@@ -1,23 +1,31 @@
-//! Undo and redo of committed transactions.
+//! Remembers committed transactions: for undo and redo, and to notice when another program
+//! overwrites them.
 //!
-//! Both do the same: they revert the newest entry of one stack, and push the changes that this
-//! made onto the other. An author must be able to get back to any earlier version, even a broken
-//! one. So they are validated only if others have changed the deck, and the result is a new
+//! Undo and redo do the same: they revert the newest entry of one stack, and push the changes that
+//! this made onto the other. An author must be able to get back to any earlier version, even a
+//! broken one. So they are validated only if others have changed the deck, and the result is a new
 //! version.
 
+mod merge;
+mod merge_rows;
+mod merge_text;
+mod overwritten;
+
+use crate::edit::Edit;
 use crate::error::EditError;
-use crate::outline::HistoryStatus;
+use crate::history::merge::FileMerger;
+use crate::history::merge_text::Versions;
+use crate::history::overwritten::{Overwrite, find_lost_texts};
+use crate::outline::{HistoryStatus, OverwrittenText};
 use crate::transaction::{FileChange, SaveChanges, Transaction};
 use crate::validate::validate_reverted_deck;
 use deck::image::has_image_extension;
-use generator::site::Inputs;
+use generator::site::{Folder, Inputs};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 
 /// The maximum number of edits that can be undone.
 const ENTRIES_MAX: usize = 500;
-/// The number of bytes on each side of a change by which it is recognized in a modified file.
-const CONTEXT_BYTES: usize = 16;
 
 /// The edits that can be undone and redone, each with the newest one last.
 #[derive(Clone, Default)]
@@ -26,6 +34,12 @@ pub struct History {
     redo_stack: Vec<Arc<Entry>>,
     /// The group of the newest edit, while more edits can join it.
     open_group: Option<String>,
+    /// The entry that has last met a conflict, and the [`hash_deck`] at that time.
+    conflict: Option<(Arc<Entry>, u64)>,
+    /// The saves of other programs whose lost texts are on offer.
+    overwrites: Vec<Arc<Overwrite>>,
+    /// The number of such saves so far.
+    n_overwrites: u32,
 }
 
 struct Entry {
@@ -98,13 +112,7 @@ impl History {
         deck: &mut Inputs,
         write: &mut SaveChanges<'_>,
     ) -> Result<String, EditError> {
-        let entry = self.undo_stack.last();
-        let entry = entry.ok_or_else(|| EditError::from_message("there is nothing to undo"))?;
-        let inverse = revert_entry(entry, deck, write)?;
-        self.open_group = None;
-        self.redo_stack.push(Arc::new(inverse));
-        let undone = self.undo_stack.pop().expect("it was just read");
-        Ok(undone.label.clone())
+        self.revert_newest(Direction::Undo, deck, write)
     }
 
     /// Applies the last undone edit again, and returns its label.
@@ -117,13 +125,133 @@ impl History {
         deck: &mut Inputs,
         write: &mut SaveChanges<'_>,
     ) -> Result<String, EditError> {
-        let entry = self.redo_stack.last();
-        let entry = entry.ok_or_else(|| EditError::from_message("there is nothing to redo"))?;
-        let inverse = revert_entry(entry, deck, write)?;
+        self.revert_newest(Direction::Redo, deck, write)
+    }
+
+    fn revert_newest(
+        &mut self,
+        direction: Direction,
+        deck: &mut Inputs,
+        write: &mut SaveChanges<'_>,
+    ) -> Result<String, EditError> {
+        let (verb, from, to) = match direction {
+            Direction::Undo => ("undo", &mut self.undo_stack, &mut self.redo_stack),
+            Direction::Redo => ("redo", &mut self.redo_stack, &mut self.undo_stack),
+        };
+        let deck_hash = hash_deck(deck);
+        // An edit that cannot be reverted must not block all those below it.
+        if let Some((refused, hash)) = self.conflict.take() {
+            from.pop_if(|entry| hash == deck_hash && Arc::ptr_eq(entry, &refused));
+        }
+        let entry = from.last().cloned();
+        let entry =
+            entry.ok_or_else(|| EditError::from_message(format!("there is nothing to {verb}")))?;
+
+        let mut reverted_files = Vec::new();
+        for change in &entry.changes {
+            let Some(reverted) = revert_file(&entry, change, &deck.content) else {
+                self.conflict = Some((entry.clone(), deck_hash));
+                return Err(EditError::from_message(format!(
+                    "this conflicts with a later change to `{}`; {verb} again to skip this step",
+                    deck.content.display_name(&change.name)
+                )));
+            };
+            reverted_files.push((&change.name, reverted));
+        }
+
+        let mut transaction = Transaction::new(deck);
+        for (name, bytes) in reverted_files {
+            transaction.overwrite_file(name, bytes);
+        }
+        if deck_hash != entry.deck_hash {
+            validate_reverted_deck(&mut transaction)?;
+        }
+        to.push(Arc::new(Entry {
+            label: entry.label.clone(),
+            changes: transaction.commit(write)?,
+            deck_hash: hash_deck(deck),
+        }));
+        from.pop();
         self.open_group = None;
-        self.undo_stack.push(Arc::new(inverse));
-        let redone = self.redo_stack.pop().expect("it was just read");
-        Ok(redone.label.clone())
+        Ok(entry.label.clone())
+    }
+}
+
+#[derive(Clone, Copy)]
+enum Direction {
+    Undo,
+    Redo,
+}
+
+/// Texts that other programs have overwritten.
+impl History {
+    /// Looks for texts from the editor that are lost when another program turns `old` into `new`.
+    pub(crate) fn record_outside_change(&mut self, old: &Folder, new: &Folder) {
+        self.overwrites.retain(|save| save.is_missing_from(new));
+        for (name, before) in &old.files {
+            let after = new.files.get(name).map_or(&[][..], Vec::as_slice);
+            if before == after || has_image_extension(name) {
+                continue;
+            }
+            let edits = self.list_edits_of_file(name);
+            if edits.is_empty() {
+                continue;
+            }
+            let texts = find_lost_texts(&FileMerger::new(new, name), &edits, [before, after]);
+            if !texts.is_empty() {
+                self.n_overwrites += 1;
+                self.overwrites.push(Arc::new(Overwrite {
+                    id: self.n_overwrites,
+                    name: name.clone(),
+                    before: before.clone(),
+                    after: after.to_vec(),
+                    texts,
+                }));
+            }
+        }
+    }
+
+    /// Lists the versions of a file before and after each uninterrupted series of edits.
+    fn list_edits_of_file(&self, name: &str) -> Vec<[&[u8]; 2]> {
+        let changes = self.undo_stack.iter().flat_map(|entry| &entry.changes);
+        let mut edits: Vec<[&[u8]; 2]> = Vec::new();
+        for change in changes.filter(|change| change.name == name) {
+            let [before, after] =
+                [&change.before, &change.after].map(|bytes| bytes.as_deref().unwrap_or_default());
+            match edits.last_mut() {
+                Some([_, last]) if *last == before => *last = after,
+                _ => edits.push([before, after]),
+            }
+        }
+        edits
+    }
+
+    /// Lists the overwritten texts that the deck still lacks.
+    pub(crate) fn list_overwritten(&self, content: &Folder) -> Vec<OverwrittenText> {
+        let saves = self.overwrites.iter();
+        saves
+            .filter(|save| save.is_missing_from(content))
+            .map(|save| OverwrittenText {
+                id: save.id,
+                file: content.display_name(&save.name).to_string(),
+                text: save.texts.join("\n"),
+            })
+            .collect()
+    }
+
+    /// Returns the edit that puts an overwritten text back.
+    pub(crate) fn edit_to_restore(&self, id: u32) -> Result<Arc<dyn Edit>, EditError> {
+        match self.overwrites.iter().find(|save| save.id == id) {
+            Some(save) => Ok(save.clone()),
+            None => Err(EditError::from_message(
+                "this text has already been put back or discarded",
+            )),
+        }
+    }
+
+    /// Stops offering an overwritten text.
+    pub(crate) fn discard_overwritten(&mut self, id: u32) {
+        self.overwrites.retain(|save| save.id != id);
     }
 }
 
@@ -146,35 +274,37 @@ fn merge_earlier_changes(changes: &mut Vec<FileChange>, earlier: &Entry) {
     }
 }
 
-/// Reverts all changes of an entry, or none. Returns the entry that would revert this in turn.
-fn revert_entry(
-    entry: &Entry,
-    deck: &mut Inputs,
-    write: &mut SaveChanges<'_>,
-) -> Result<Entry, EditError> {
-    let is_changed_by_others = hash_deck(deck) != entry.deck_hash;
-    let mut transaction = Transaction::new(deck);
-    for change in &entry.changes {
-        let name = &change.name;
-        let current = transaction.inputs().content.files.get(name);
-        let reverted = if current == change.after.as_ref() {
-            change.before.clone()
-        } else {
-            let merged = current.and_then(|current| revert_in_modified_file(change, current));
-            Some(merged.ok_or_else(|| {
-                EditError::from_message(format!("this conflicts with a later change to `{name}`"))
-            })?)
+/// Returns what a file is without one `change` of `entry`, which may be that it does not exist.
+/// Returns `None` if others have changed the same place.
+fn revert_file(entry: &Entry, change: &FileChange, content: &Folder) -> Option<Option<Vec<u8>>> {
+    let current = content.files.get(&change.name);
+    // A renamed file takes along what others have changed in it.
+    let renamed = entry.changes.iter().find(|other| {
+        (change.before.is_none() || change.after.is_none())
+            && (&other.before, &other.after) == (&change.after, &change.before)
+    });
+    if let Some(other) = renamed {
+        let [old, new] = match change.before {
+            Some(_) => [change, other],
+            None => [other, change],
         };
-        transaction.overwrite_file(name, reverted);
+        if !content.files.contains_key(&old.name)
+            && let Some(moved) = content.files.get(&new.name)
+        {
+            return Some(change.before.as_ref().map(|_| moved.clone()));
+        }
     }
-    if is_changed_by_others {
-        validate_reverted_deck(&mut transaction)?;
+
+    if current == change.after.as_ref() || current == change.before.as_ref() {
+        return Some(change.before.clone());
     }
-    Ok(Entry {
-        label: entry.label.clone(),
-        changes: transaction.commit(write)?,
-        deck_hash: hash_deck(deck),
-    })
+    let files = Versions {
+        base: change.after.as_deref()?,
+        wanted: change.before.as_deref()?,
+        current: current?.as_slice(),
+    };
+    let merged = FileMerger::new(content, &change.name).merge(files, &|_| true)?;
+    Some(Some(merged))
 }
 
 /// Hashes the files of a deck. Images are large, and only their names can make it invalid.
@@ -189,39 +319,6 @@ fn hash_deck(deck: &Inputs) -> u64 {
         (name, contents).hash(&mut hasher);
     }
     hasher.finish()
-}
-
-/// Reverts a change in a file that others have modified since. Returns `None` unless their
-/// modifications leave the changed bytes at the same distance from the start or from the end.
-fn revert_in_modified_file(change: &FileChange, current: &[u8]) -> Option<Vec<u8>> {
-    let before = change.before.as_ref()?;
-    let after = change.after.as_ref()?;
-
-    let prefix = common_prefix_length(before.iter(), after.iter());
-    // The suffix is sought only after the prefix, so that the two cannot overlap.
-    let suffix = common_prefix_length(before[prefix..].iter().rev(), after[prefix..].iter().rev());
-    // Taking some unchanged bytes along gives even a deletion something to be recognized by.
-    let [prefix, suffix] = [prefix, suffix].map(|length| length.saturating_sub(CONTEXT_BYTES));
-    let old = &before[prefix..before.len() - suffix];
-    let new = &after[prefix..after.len() - suffix];
-
-    // Searching for `new` anywhere else could hit a copy of it, such as a duplicated slide.
-    let from_end = current.len().checked_sub(suffix + new.len());
-    let mut offsets = [Some(prefix), from_end].into_iter().flatten();
-    let is_match = |offset: &usize| {
-        current
-            .get(*offset..)
-            .is_some_and(|rest| rest.starts_with(new))
-    };
-    let offset = offsets.find(is_match)?;
-    Some([&current[..offset], old, &current[offset + new.len()..]].concat())
-}
-
-fn common_prefix_length<'a>(
-    left: impl Iterator<Item = &'a u8>,
-    right: impl Iterator<Item = &'a u8>,
-) -> usize {
-    left.zip(right).take_while(|(a, b)| a == b).count()
 }
 
 #[cfg(test)]
@@ -297,6 +394,30 @@ mod tests {
         assert!(fixture.undo().is_err());
         assert_eq!(fixture.text(), TEXT.replace("middle", "theirs"));
         assert_eq!(fixture.history.status().undo, Some("mine".into()));
+    }
+
+    #[test]
+    fn undo_keeps_changes_on_both_sides_in_the_same_line_and_in_the_next() {
+        let mut fixture = Fixture::new();
+        fixture.edit("middle", "left middle right");
+        fixture.edit("middle", "mine");
+        for (old, new) in [("top", "a"), ("left", "b"), ("right\n", "c\nd\n")] {
+            fixture.edit_externally(old, new);
+        }
+        let theirs = fixture.text();
+        assert_eq!(fixture.undo(), Ok("mine".into()));
+        assert_eq!(fixture.text(), theirs.replace("mine", "middle"));
+    }
+
+    #[test]
+    fn a_second_undo_skips_an_edit_that_conflicts() {
+        let mut fixture = Fixture::new();
+        fixture.edit("top", "first");
+        fixture.edit("middle", "mine");
+        fixture.edit_externally("mine", "theirs");
+        assert!(fixture.undo().is_err());
+        assert_eq!(fixture.undo(), Ok("first".into()));
+        assert_eq!(fixture.text(), TEXT.replace("middle", "theirs"));
     }
 
     #[test]
