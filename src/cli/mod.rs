@@ -173,7 +173,7 @@ fn run_subcommand(
                 seed: seed.map_or_else(render::exam::draw_seed, Ok)?,
                 language: language.as_deref(),
             };
-            render::exam::print_exam(options, files.file, exam)
+            render::exam::print_exam(options, files.file, exam, seed.is_none())
         }
         Command::Pdf {
             files,

@@ -354,6 +354,12 @@ fn an_exam_without_a_seed_gets_a_new_one_that_only_its_key_has() {
         (seed.expect("the key has the seed").0.to_string(), sheets)
     };
     let (seed, sheets) = print(&[]);
+    let again = ["pdf", "exam.pdf", "--exam", "2"];
+    let again = support::command::synod_command(folder.path(), &again).output();
+    let message = again.expect("synod starts").stderr;
+    assert!(String::from_utf8_lossy(&message).contains("the key of an earlier exam"));
+
+    fs::remove_file(folder.path().join("exam-answers.pdf")).expect("it is there");
     assert_ne!(print(&[]).0, seed);
     assert!(print(&["--seed", &seed]).1 == sheets);
 }

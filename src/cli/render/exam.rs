@@ -25,7 +25,12 @@ pub fn draw_seed() -> Result<u32, Failure> {
 }
 
 /// Writes the sheets to `file`, and the answer key beside it.
-pub fn print_exam(options: &Options, file: Option<PathBuf>, exam: Exam<'_>) -> Result<(), Failure> {
+pub fn print_exam(
+    options: &Options,
+    file: Option<PathBuf>,
+    exam: Exam<'_>,
+    is_seed_random: bool,
+) -> Result<(), Failure> {
     let mut inputs = files::read_deck(options)?;
     let site = build_and_report(options, &DeckReader::new(&inputs), None)?;
     files::save_search_cache(&options.content, &inputs.checks, &site.checks);
@@ -43,6 +48,14 @@ pub fn print_exam(options: &Options, file: Option<PathBuf>, exam: Exam<'_>) -> R
         file.clone(),
         file.with_file_name(format!("{stem}-answers.pdf")),
     ];
+    // Only that key has the seed of its sheets, which may have been handed out.
+    if is_seed_random && paths[1].exists() {
+        return Err(Failure::System(format!(
+            "`{}` is the key of an earlier exam, and a new one would replace it; choose another \
+             file name, delete it, or give the seed on it with `--seed`",
+            paths[1].shown()
+        )));
+    }
     for path in &paths {
         check_safe_to_overwrite(path, "a document", has_valid_checksum_trailer)?;
     }
