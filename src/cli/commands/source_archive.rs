@@ -43,16 +43,14 @@ fn keep_only_shown_images(files: &mut Files) {
         if let Some(path) = image::look_up_image(&name, files).cloned()
             && shown.insert(path.clone())
         {
-            files.insert(path.clone(), public_image(&files[&path]));
+            // A diagram is text, and has lost its comments already.
+            if let Some(stripped) = image::strip_metadata(&files[&path]) {
+                files.insert(path.clone(), stripped);
+            }
             names.extend(images_in_file(&path, files));
         }
     }
     files.retain(|path, _| !image::has_image_extension(path) || shown.contains(path));
-}
-
-/// Returns the bytes that the archive has for an image.
-fn public_image(bytes: &[u8]) -> Vec<u8> {
-    bytes.to_vec()
 }
 
 #[cfg(test)]

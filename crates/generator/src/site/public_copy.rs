@@ -317,6 +317,9 @@ fn copy_templates(templates: &Folder, theme: &str) -> Folder {
     for (path, bytes) in &mut copy.files {
         if path.ends_with(".toml") {
             *bytes = remove_toml_comments(&used[path].text).into_bytes();
+        } else {
+            // This text has lost the metadata of its embedded images.
+            *bytes = used[path].text.clone().into_bytes();
         }
     }
     copy
