@@ -362,6 +362,8 @@ fn the_styles_of_ordinary_documents_are_allowed() {
         "<table style='color:white'><tr><td style='background:navy'>Kept</td></tr></table>",
         "<style>td {border: 1px solid #ccc}</style>\
          <table style='width:0px'><tr><td style='height:21px;overflow:hidden'>Kept</td></tr></table>",
+        "<style>.a {background: #156082}</style>\
+         <table><tr><td class=a><span style='color:white'>Kept</span></td></tr></table>",
         "<p>Kept<span style='position:absolute;font-size:1px'>&nbsp;</span></p>",
         "Kept between <title> and </title>",
     ] {

@@ -230,6 +230,7 @@ fn what_may_be_notes_or_a_comment_is_an_error() {
         ("A", "- Why?<br>- **Speaker Notes:** Classified"),
         ("A", "Why?<br><br>*Presenter's note*:<br>Classified"),
         ("A", "Why? (Speaker notes: Classified)"),
+        ("A", "Why?<br>Teacher notes (do not show): Classified"),
         ("A", "<p>Why?</p><p>speaker notes: Classified</p>"),
         ("A", "Why? \\note{Classified}"),
         ("A", "Why? \\note<2>[item]{Classified}"),

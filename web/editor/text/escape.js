@@ -15,12 +15,12 @@ const WORD_CHARACTER = /[\p{L}\p{N}]/u;
 const BARE_URL = /(?<=^|[\s(])https?:\/\/(?!\S*(?:&#?\w+;|\W==\S))[^\s<>`|*$\\[\]]+(?=\s|$)/;
 /** The signs that Synod refuses, because other tools take them for notes. Here, the author sees them. */
 const NOTES_MARKERS = new RegExp([
-  /(?<=(?:[Ss]peaker|[Pp]resenter|SPEAKER|PRESENTER).{0,3}[Nn][OTESotes]{3,4} ?):/,
+  /(?<=(?:speaker|presenter|teacher|instructor|lecturer|private).{0,3}notes? ?(?:\([^:]*)?):/,
   /(?<=^(?:exclude|hide|disabled)):(?= true)|:(?=:: notes)|%(?=%)/,
   /\{(?=\.(?:notes|hidden|content-hidden)|visibility=)/,
 ].map(({ source }) => source).join("|"));
 const CANDIDATES = new RegExp(
-  `${BARE_URL.source}|${NOTES_MARKERS.source}|(?<=https?):(?=//)|(?<!=)=(?==)|[\\\\\`*_~$<&[\\]]`, "g");
+  `${BARE_URL.source}|${NOTES_MARKERS.source}|(?<=https?):(?=//)|(?<!=)=(?==)|[\\\\\`*_~$<&[\\]]`, "gi");
 
 /**
  * @param {string} text The text of a paragraph, without code and formulas.

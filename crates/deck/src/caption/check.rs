@@ -357,7 +357,7 @@ impl Checker {
                 };
                 let message = format!("`{}` is not allowed in a caption", quoted.trim());
                 let help = if ["<!--", "<aside"].iter().any(|sign| html.contains(sign)) {
-                    foreign_markup::MOVE_NOTES_HINT
+                    "delete it, or move it to the `notes` column if it is for the speaker"
                 } else if html.contains("<details") || html.contains("</details") {
                     "remove `<details>` and `</details>` to show what is between them"
                 } else {

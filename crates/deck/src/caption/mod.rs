@@ -843,7 +843,7 @@ mod tests {
             ),
             (
                 "a <span style='display: none'>b</span>",
-                "is not allowed in a caption",
+                "which is left out",
             ),
             ("a <span class='propser'>b</span>", "unknown role `propser`"),
             ("a <!-- b --> c", "is not allowed in a caption"),

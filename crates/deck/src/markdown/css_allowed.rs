@@ -53,6 +53,7 @@ pub(super) fn find_unsafe_styles(cell: &str, tags: &[FoundTag]) -> BTreeMap<usiz
     // The start tags around the text, each with the colours inside it.
     let mut open: Vec<(usize, Colours)> = Vec::new();
     let mut done = 0;
+    let mut has_dark_rule = false;
 
     for (index, tag) in tags.iter().enumerate() {
         if tag.range.start < done {
@@ -69,6 +70,7 @@ pub(super) fn find_unsafe_styles(cell: &str, tags: &[FoundTag]) -> BTreeMap<usiz
             done = tags[end].range.start;
             let css = cell[tag.range.end..done].replace("<br>", " ");
             let blocks = reader.read_blocks(&css);
+            has_dark_rule |= blocks.iter().any(|block| has_dark_background(block));
             let culprit = blocks.iter().find_map(|block| judge_rule(block));
             found.extend(culprit.map(|culprit| (index, culprit)));
             continue;
@@ -81,9 +83,13 @@ pub(super) fn find_unsafe_styles(cell: &str, tags: &[FoundTag]) -> BTreeMap<usiz
             let culprit = judge_element(tag, &block, has_text(cell, tags, tag));
             found.extend(culprit.map(|culprit| (index, culprit)));
 
-            let outer = open.last().map(|(_, colours)| *colours);
+            let mut outer = open.last().map(|(_, colours)| *colours).unwrap_or_default();
+            // Office shades the cells of a table by their class, and colours their text inline.
+            if has_dark_rule && tag.is_among("td th") && tag.classes().next().is_some() {
+                outer.background = None;
+            }
             if !tag.is_void() {
-                open.push((index, outer.unwrap_or_default().inside(index, &block)));
+                open.push((index, outer.inside(index, &block)));
             }
         }
 
@@ -140,6 +146,11 @@ fn judge_rule(block: &[Declaration]) -> Option<String> {
     culprit
         .map(quote)
         .or_else(|| (!is_legible).then(|| ILLEGIBLE.to_string()))
+}
+
+fn has_dark_background(block: &[Declaration]) -> bool {
+    let background = Colours::default().inside(0, block).background;
+    background.is_some_and(|colour| colour[..3].iter().any(|channel| *channel < 0.5))
 }
 
 /// Judges the style of an element, apart from its colours.

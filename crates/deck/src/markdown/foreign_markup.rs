@@ -246,7 +246,7 @@ pub(crate) fn detect_unsupported_inline_markup(
 ) -> impl Iterator<Item = ForeignMarkup> {
     let bytes = text.as_bytes();
     // All markup begins with one of these ASCII characters, so each offset is a character boundary.
-    let starts = range.filter(|offset| b"\\{:<%SsPp".contains(&bytes[*offset]));
+    let starts = range.filter(|offset| b"\\{:<%IiLlPpSsTt".contains(&bytes[*offset]));
 
     starts.filter_map(move |offset| detect_inline_markup_at(text, offset))
 }
@@ -289,12 +289,24 @@ fn detect_inline_markup_at(text: &str, offset: usize) -> Option<ForeignMarkup> {
 /// Returns the length of a label such as `**Speaker notes:**` at the start of `rest`, if a text
 /// follows it. Within a line, small letters are part of a sentence.
 fn measure_notes_label(before: &str, rest: &str) -> Option<usize> {
-    let owners = ["speaker", "presenter"];
+    let owners = [
+        "speaker",
+        "presenter",
+        "teacher",
+        "instructor",
+        "lecturer",
+        "private",
+    ];
     if !starts_with_any_ignoring_case(rest, &owners) {
         return None;
     }
-    let (label, notes) = rest.split_once(':')?;
+    let (label, notes) = rest
+        .split_once(':')
+        .filter(|(label, _)| !label.contains('\n'))?;
+    // It may go on with a remark, such as `(do not show)`.
     let letters = label
+        .split('(')
+        .next()?
         .chars()
         .filter(|sign| !"*_ -'’".contains(*sign) && !sign.is_control());
     let name = letters.collect::<String>().to_lowercase();
