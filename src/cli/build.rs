@@ -54,6 +54,10 @@ pub fn report_omitted_notes(
 
 /// Writes the pages of a deck to its output folder, and warns about those that somebody has edited.
 pub fn write_site(options: &Options, site: &Site) -> Result<OutputChanges, Failure> {
+    // Without its front page, the lessons of an earlier site would stay public unnoticed.
+    let lessons = fs::withdrawn::list_lessons_of_site(&options.out);
+    fs::withdrawn::refuse_leftovers(lessons.iter().map(|name| options.out.join(name)))?;
+
     let mut output = stage_site_files(options, site)?;
     output.set_table(options.table_name());
     let changes = commit_staged_output(options, output)?;

@@ -110,12 +110,20 @@ pub fn find_stray_lessons(site: &Path, current: &[&Path]) -> StrayLessons {
             && (list_names(&folder, fs::FileType::is_file).iter()).any(is_page_of_lesson)
     });
 
+    let listed = list_lessons_of_site(site);
+    let (withdrawn, unknown) = names.into_iter().partition(|name| listed.contains(name));
+    StrayLessons { withdrawn, unknown }
+}
+
+/// Lists the folders in `site` that have a lesson to which its front page leads.
+pub fn list_lessons_of_site(site: &Path) -> Vec<String> {
+    let mut names = list_names(site, fs::FileType::is_dir);
     let front = (names.first()).map_or(String::new(), |_| read_page(&site.join("index.html")));
-    let (withdrawn, unknown) = names.into_iter().partition(|name| {
+    names.retain(|name| {
         front.contains(&format!("data-folder=\"{name}/\""))
             || front.contains(&format!("</b> <a href=\"{name}/index.html\""))
     });
-    StrayLessons { withdrawn, unknown }
+    names
 }
 
 /// Returns the sorted names of the entries of one kind in a folder. Links are not followed.
