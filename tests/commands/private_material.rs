@@ -25,6 +25,7 @@ role server
 const SCENES: &str = "# SECRET comment
 [scene.first]
 cast = { server = 1 }
+says = { server = \"SECRET bubble\" }
 
 [scene.second]
 after = \"first\"
@@ -128,7 +129,7 @@ Task,Solve it,,,,task,
     let translation = "text\ttranslation\tremark\nOne\tEins\tSECRET remark\n\
                        SECRET note\tSECRET Notiz\nSECRET title\tSECRET Titel\n\
                        SECRET old\tSECRET alt\n";
-    let settings = "change = true # SECRET\n[columns]\nignored = 'SECRET column'\n\
+    let settings = "change = true # SECRET\nmacros = '% SECRET'\ntheme = 'mine'\n[columns]\nignored = 'SECRET column'\n\
                     [role.serve]\ncolour = 'proposer'\n[value]\nSECRET = 'green'";
     let folder = create_project(&[
         ("content/slides.csv", slides),
@@ -143,6 +144,10 @@ Task,Solve it,,,,task,
         ("content/unused/SECRET.svg", DRAWING),
         ("templates/SECRET.html", "SECRET"),
         ("templates/theme/SECRET.css", ""),
+        (
+            "templates/theme/mine.css",
+            "/* SECRET */\n:root { --ink: #000 }",
+        ),
     ]);
     let site = publish_and_rebuild(folder.path(), "content");
 
@@ -236,6 +241,13 @@ fn watch_shows_notes_to_the_presenter_and_writes_them_only_on_request() {
         let n_lines = watched.count_output_lines("notes are left out");
         assert_eq!(n_lines, usize::from(!is_written));
     }
+}
+
+#[test]
+fn a_deck_does_not_replace_a_site_and_leave_its_lessons() {
+    let folder = create_project(&[("content/slides.tsv", TALK)]);
+    run(folder.path(), "site lecture=content --notes", 0);
+    assert!(run(folder.path(), "build", 3).contains("lecture`"));
 }
 
 #[test]

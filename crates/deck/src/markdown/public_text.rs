@@ -4,7 +4,7 @@ use crate::columns::TextFormat;
 use crate::markdown::foreign_markup::blank_hidden_blocks;
 use crate::markdown::html_to_markdown::{convert_html_in_blocks, convert_html_in_line};
 use crate::markdown::{expand_line_ending_br_tags, names_mermaid};
-use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
+use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
 
 /// Returns a text without its hidden elements, its blocks such as `::: notes`, and its comments.
 pub fn remove_hidden_text(text: &str, format: TextFormat) -> String {
@@ -15,7 +15,7 @@ pub fn remove_hidden_text(text: &str, format: TextFormat) -> String {
     };
     let lines = expand_line_ending_br_tags(&text);
     let (shown, _) = blank_hidden_blocks(&lines);
-    let mut public = remove_comments_of_diagrams(&shown);
+    let mut public = remove_comments_of_diagrams_and_formulas(&shown);
     while let Some(shorter) = remove_unused_definition(&public) {
         public = shorter;
     }
@@ -36,17 +36,35 @@ pub fn remove_mermaid_comments(diagram: &str) -> String {
     lines.filter(|line| !is_comment(line.trim())).collect()
 }
 
-fn remove_comments_of_diagrams(text: &str) -> String {
+/// Returns LaTeX without its comments. A `%` right after a number or a backslash is a sign.
+pub fn remove_latex_comments(latex: &str) -> String {
+    let lines = latex.split('\n').map(|line| {
+        let mut signs = line.match_indices('%').map(|(offset, _)| &line[..offset]);
+        let is_sign =
+            |before: &&str| before.ends_with(|last: char| last == '\\' || last.is_numeric());
+        signs.find(|before| !is_sign(before)).unwrap_or(line)
+    });
+    lines.collect::<Vec<_>>().join("\n")
+}
+
+fn remove_comments_of_diagrams_and_formulas(text: &str) -> String {
     let mut public = String::new();
     let mut offset = 0;
-    for (event, range) in Parser::new(text).into_offset_iter() {
-        if let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) = event
-            && names_mermaid(&info)
-        {
-            public += &text[offset..range.start];
-            offset = range.end;
-            public += &remove_mermaid_comments(&text[range]);
-        }
+    for (event, range) in Parser::new_ext(text, Options::ENABLE_MATH).into_offset_iter() {
+        let source = &text[range.clone()];
+        let cleaned = match event {
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) if names_mermaid(&info) => {
+                remove_mermaid_comments(source)
+            }
+            Event::DisplayMath(_) => {
+                let latex = source.strip_suffix("$$").unwrap_or(source);
+                remove_latex_comments(latex) + "$$"
+            }
+            _ => continue,
+        };
+        public += &text[offset..range.start];
+        public += &cleaned;
+        offset = range.end;
     }
     public + &text[offset..]
 }
@@ -78,6 +96,7 @@ mod tests {
         for text in [
             "Shown<br>::: notes<br>SECRET<br>:::",
             "Shown <span hidden>SECRET</span>",
+            "Shown\n\n$$\na + 5\\% % SECRET\n$$",
             "Shown\n\n[//]: # (SECRET)\n[//]: # (SECRET)",
             "```mermaid\nsequenceDiagram\n  %% SECRET\n  A->>B: Shown\n```",
         ] {

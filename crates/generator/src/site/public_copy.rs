@@ -5,6 +5,7 @@
 //! which shows that it is valid, and which search results and translations it uses.
 
 use crate::comments::{remove_protocol_comments, remove_toml_comments};
+use crate::page::templates::styles::strip_comments_and_indentation;
 use crate::page::templates::theme_file_path;
 use crate::site::content::{Content, load_content};
 use crate::site::inputs::{Folder, Inputs, TRANSLATIONS_DIR};
@@ -14,7 +15,9 @@ use crate::site::read::templates::merge_with_built_in_templates;
 use deck::Deck;
 use deck::columns::TextFormat;
 use deck::image::has_image_extension;
-use deck::markdown::public_text::{remove_hidden_text, remove_mermaid_comments};
+use deck::markdown::public_text::{
+    remove_hidden_text, remove_latex_comments, remove_mermaid_comments,
+};
 use deck::slides::public_table::{PublicTable, write_public_table};
 use deck::slides::slide_scenes::SceneNames;
 use diagnostic::{Diagnostics, Severity, Source};
@@ -64,8 +67,9 @@ pub fn make_public_copy(original: &Inputs, checks: &str) -> Result<Inputs, Diagn
     copy.content
         .files
         .retain(|path, _| has_image_extension(path));
-    let scenes = read_toml(original, SCENES);
+    let mut scenes = read_toml(original, SCENES);
     let needed = list_needed_scenes(&content, deck, &scenes);
+    remove_texts_of_unshown_scenes(&mut scenes, deck);
     let mut texts = copy_scenes_and_protocols(original, &content, &needed, scenes, &mut table);
     texts.push(("slides.tsv".to_string(), table.text.clone()));
     let settings = copy_settings(
@@ -168,10 +172,31 @@ fn copy_scenes_and_protocols(
     texts
 }
 
+fn list_shown_scenes(deck: &Deck) -> BTreeSet<String> {
+    let mut shown: BTreeSet<String> = deck.scene_names().flatten().map(String::from).collect();
+    shown.extend(deck.settings.picture.iter().map(|name| name.value.clone()));
+    shown
+}
+
+/// A scene that another one continues passes on its actors and values, but not its words.
+fn remove_texts_of_unshown_scenes(document: &mut DocumentMut, deck: &Deck) {
+    let shown = list_shown_scenes(deck);
+    let scenes = document.get_mut("scene").and_then(Item::as_table_like_mut);
+    for (name, scene) in scenes.into_iter().flat_map(TableLike::iter_mut) {
+        if let Some(keys) = scene
+            .as_table_like_mut()
+            .filter(|_| !shown.contains(name.get()))
+        {
+            for key in [SceneKey::Says, SceneKey::Callouts, SceneKey::Description] {
+                keys.remove(key.name());
+            }
+        }
+    }
+}
+
 /// Lists the scenes that readers see, and those that these continue.
 fn list_needed_scenes(content: &Content, deck: &Deck, document: &DocumentMut) -> BTreeSet<String> {
-    let mut needed: BTreeSet<String> = deck.scene_names().flatten().map(String::from).collect();
-    needed.extend(deck.settings.picture.iter().map(|name| name.value.clone()));
+    let mut needed = list_shown_scenes(deck);
 
     // A slide offers the figure with the rules of its protocol, even if no slide shows that.
     let shown = (content.scenes.iter()).filter(|scene| needed.contains(&scene.parsed.name));
@@ -254,6 +279,9 @@ fn copy_settings(
     for column in &table.ambiguous_columns {
         settings["columns"][column.name()] = toml_edit::value(column.name());
     }
+    if let Some(macros) = settings.get("macros").and_then(Item::as_str) {
+        settings["macros"] = toml_edit::value(remove_latex_comments(macros));
+    }
     if let Some(footer) = &deck.settings.footer {
         settings["footer"] = toml_edit::value(remove_hidden_text(&footer.value, TextFormat::Line));
     }
@@ -315,12 +343,14 @@ fn copy_templates(templates: &Folder, theme: &str) -> Folder {
         used.contains_key(path) && (!path.starts_with("theme/") || *path == theme_file_path(theme))
     });
     for (path, bytes) in &mut copy.files {
-        if path.ends_with(".toml") {
-            *bytes = remove_toml_comments(&used[path].text).into_bytes();
-        } else {
-            // This text has lost the metadata of its embedded images.
-            *bytes = used[path].text.clone().into_bytes();
+        // This text has lost the metadata of its embedded images.
+        let text = &used[path].text;
+        *bytes = match path.rsplit('.').next() {
+            Some("toml") => remove_toml_comments(text),
+            Some("css") => strip_comments_and_indentation(text),
+            _ => text.clone(),
         }
+        .into_bytes();
     }
     copy
 }

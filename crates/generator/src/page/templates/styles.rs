@@ -120,7 +120,7 @@ fn add_fallbacks_once(path: &str, style: &str) -> String {
 
 /// Removes indentation, blank lines, and comments that start a line. A `/*` later in a line may be
 /// in a string.
-fn strip_comments_and_indentation(css: &str) -> String {
+pub(crate) fn strip_comments_and_indentation(css: &str) -> String {
     // Every line, even the first, gets a line break before it, so one pattern finds all comments
     // that start a line.
     let lines: String = css.lines().flat_map(|line| ["\n", line.trim()]).collect();
