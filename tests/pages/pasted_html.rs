@@ -248,6 +248,7 @@ fn a_declaration_that_is_not_known_to_be_harmless_is_refused() {
         r"\6fpacity: 0",
         "visibility: hidden",
         "mso-hide: all",
+        r"mso-number-format: \;\;\;",
         "font-size: 1pt",
         "font: bold 0/0 a",
         "color: transparent",

@@ -212,6 +212,8 @@ fn is_harmless(declaration: &Declaration) -> bool {
             .parse()
             .is_ok_and(|opacity: f32| opacity >= OPACITY_MIN),
         "position" => is_listed(&words[0], "relative static sticky"),
+        // With this format, Excel shows nothing of a cell.
+        "mso-number-format" => !words[0].replace('\\', "").contains(";;;"),
         "content-visibility" | "text-security" => false,
         _ if is_part_of(OFFSETS) => {
             pixels(BOX_PIXELS).all(|offset| OFFSET_PIXELS.contains(&offset))
