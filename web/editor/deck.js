@@ -389,6 +389,7 @@ export class Deck extends EventTarget {
     if (this.nEdits && slides.some(hasMoved)) this.isRearranged = true;
     [this.outline, this.slides] = [outline, slides];
     if (!this.slide) {
+      this.dispatchEvent(new Event("slidegone"));
       const index = Math.max(
         0,
         old.findIndex(({ key }) => key === this.selected),

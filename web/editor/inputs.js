@@ -34,6 +34,8 @@ export class Inputs {
     this.deck = deck;
     this.drafts = drafts;
     deck.addEventListener("change", () => this.sync());
+    // The next keys were meant for that slide, and must not reach the one that takes its place.
+    deck.addEventListener("slidegone", () => this.focused?.field.element.blur());
     deck.followTexts(({ follow }) => this.#followTexts(follow));
   }
 

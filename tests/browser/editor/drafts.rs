@@ -160,6 +160,20 @@ pub async fn overwritten_text_is_offered_back(browser: &mut Browser) {
     close_editor(editor, &watched).await;
 }
 
+/// Another program removes the row of the slide with the cursor.
+pub async fn typing_ends_with_its_slide(browser: &mut Browser) {
+    let watched = watch_text_deck(&[("Reads", "Ask"), ("Writes", "Tell")]);
+    let editor = open_editor(browser, &watched, 2).await;
+    editor.focus_end(TEXT).await;
+
+    let theirs = make_table(&[("Writes", "Tell")]);
+    watched.save_file("slides.tsv", &theirs);
+    editor.wait_for_text(TEXT, "Tell").await;
+    editor.type_text("zz").await;
+    assert_eq!(read_saved(editor, &watched, "slides.tsv").await, theirs);
+    close_editor(editor, &watched).await;
+}
+
 /// Another program inserts a sentence above the one with the cursor.
 pub async fn typing_follows_its_sentence(browser: &mut Browser) {
     let watched = watch_playing_deck();

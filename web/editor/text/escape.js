@@ -13,14 +13,14 @@ import { BOX_START, BULLETS, COLUMN_MARKER, ENVIRONMENT_START, PAUSE } from "./t
 const WORD_CHARACTER = /[\p{L}\p{N}]/u;
 /** Synod makes a link of such a URL, and there a backslash would not be an escape. */
 const BARE_URL = /(?<=^|[\s(])https?:\/\/(?!\S*(?:&#?\w+;|\W==\S))[^\s<>`|*$\\[\]]+(?=\s|$)/;
-/** The signs that Synod refuses, because other tools take them for notes. Here, the author sees them. */
+/** Synod refuses these as signs of notes. Here, their author sees them on the slide. */
 const NOTES_MARKERS = new RegExp([
   /(?<=(?:speaker|presenter|teacher|instructor|lecturer|private).{0,3}notes? ?(?:\([^:]*)?):/,
   /(?<=^(?:exclude|hide|disabled)):(?= true)|:(?=:: notes)|%(?=%)/,
   /\{(?=\.(?:notes|hidden|content-hidden)|visibility=)/,
 ].map(({ source }) => source).join("|"));
-const CANDIDATES = new RegExp(
-  `${BARE_URL.source}|${NOTES_MARKERS.source}|(?<=https?):(?=//)|(?<!=)=(?==)|[\\\\\`*_~$<&[\\]]`, "gi");
+const SIGNS = /(?<=https?):(?=\/\/)|(?<!=)=(?==)|[\\`*_~$<&[\]]/;
+const CANDIDATES = new RegExp(`${BARE_URL.source}|${NOTES_MARKERS.source}|${SIGNS.source}`, "gi");
 
 /**
  * @param {string} text The text of a paragraph, without code and formulas.
@@ -77,7 +77,8 @@ export function escapeText(text, hazards, isLabel) {
       case "%":
       case "{":
         return escapeIf(true);
-      // The URL has markup in it or before it, so it must not become a link. Or it ends a marker of notes.
+      // The URL has markup in it or before it, so it must not become a link.
+      // A colon can also end a label of notes.
       case ":":
         return escapeIf(!isLabel);
       default:
