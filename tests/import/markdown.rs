@@ -1556,3 +1556,11 @@ fn text_after_a_label_of_notes_becomes_notes() {
     assert!(row.contains("\t**Speaker notes:** Classified"), "{row}");
     assert!(row.contains("Shown"), "{row}");
 }
+
+#[test]
+fn what_slidev_never_shows_is_not_on_the_slide() {
+    let text = "---\nlayout: center\n---\n# A\n\nShown <span v-if=\"false\">Classified</span>";
+    let deck = try_import("slides.md", text).expect("it is a deck");
+    let (pages, _) = build(&deck);
+    assert!(pages.contains("Shown") && !pages.contains("Shown Classified"));
+}

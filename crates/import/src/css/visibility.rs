@@ -12,7 +12,10 @@ const UNREADABLE_BLUR_PX: f64 = 3.0;
 
 /// Whether the audience does not see an element.
 pub fn is_hidden(element: &Element) -> bool {
-    if element.has("hidden") || element.has_class("hidden invisible d-none") {
+    let is_switched_off = ["v-if", "v-show"]
+        .map(|name| element.get(name).trim())
+        .contains(&"false");
+    if element.has("hidden") || element.has_class("hidden invisible d-none") || is_switched_off {
         return true;
     }
 
