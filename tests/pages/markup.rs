@@ -273,18 +273,6 @@ fn a_range_alone_gets_the_part_for_lists() {
     assert!(bundles.any(|(name, script)| name.ends_with("lists") && page.contains(&script.text)));
 }
 
-/// Earlier versions had four players, and a deck could replace each.
-#[test]
-fn a_custom_basic_player_is_only_on_the_slides_that_had_it() {
-    for (keys, is_used) in [("", true), ("values = [\"n\"]", false)] {
-        let mut deck = deck_with_one_scene(keys);
-        let files = &mut deck.templates.files;
-        files.insert("bundles/basic.js".into(), "own()".into());
-        let page = page_html(&build_or_panic(&deck), "index.html");
-        assert_eq!(page.contains("own()\n;"), is_used, "{keys}");
-    }
-}
-
 fn deck_with_one_scene(keys: &str) -> Inputs {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
     let scenes =

@@ -1,7 +1,7 @@
 //! Tests custom templates: whatever is wrong with one, the build reports it with its position.
 
-use support::deck::{HEADER, make_inputs, try_build};
-use synod::site::Inputs;
+use support::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
+use synod::site::{Inputs, Site};
 
 /// Returns a deck with one slide and these template files.
 fn deck_with_templates(templates: &[(&str, &str)]) -> Inputs {
@@ -49,7 +49,7 @@ fn a_custom_script_is_inlined_after_the_texts_that_it_uses() {
     let own = "document.title = words.undo + '<b>';\n";
     let (site, messages) = try_build(&deck_with_templates(&[("bundles/reader.js", own)]));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
-    let page = support::deck::page_html(&site, "overview.html");
+    let page = page_html(&site, "overview.html");
     let own = own.trim();
     let (_, script) = page
         .split_once("<script>globalThis.words={")
@@ -71,27 +71,60 @@ fn a_custom_script_is_inlined_after_the_texts_that_it_uses() {
 }
 
 #[test]
-fn script_modules_are_reported_as_unused_unless_the_deck_has_their_bundle() {
-    let module = ("reader/go.js", "export const a = 1;\n");
-    let (site, messages) = try_build(&deck_with_templates(&[module]));
-    assert!(
-        site.is_some() && messages.contains("no page uses `reader/go.js`"),
-        "{messages}"
-    );
-    assert!(messages.contains("`bundles/reader.js`"), "{messages}");
-    let (site, messages) = try_build(&deck_with_templates(&[
-        module,
-        ("bundles/reader.js", "let a = 1;\n"),
+fn a_file_that_replaces_nothing_is_reported_unless_a_template_uses_it() {
+    for (path, remedy) in [
+        ("reader/go.js", "`bundles/reader.js`"),
+        ("bundles/basic.js", "`bundles/player.js`"),
+        ("style/mine.css", "`style/extra.css`"),
+        ("partials/haed.html", "`partials/head.html`"),
+    ] {
+        let (site, messages) = try_build(&deck_with_templates(&[(path, "")]));
+        assert!(site.is_some() && messages.contains(&format!("no page uses `{path}`")));
+        assert!(messages.contains(remedy), "{messages}");
+    }
+
+    let page = "{% include \"partials/head.html\" %}{% include \"mine.html\" %}";
+    let (_, messages) = try_build(&deck_with_templates(&[
+        ("page.html", page),
+        ("mine.html", ""),
     ]));
-    assert!(site.is_some() && messages.is_empty(), "{messages}");
+    assert_eq!(messages, "");
+}
+
+/// Builds a cover and a slide that is named after its scene, with all other pages.
+fn build_with_template(path: &str, text: &str) -> Site {
+    let table = b"title\tsubtitle\tscene\n\t\t\nLock\tB\tlock\n";
+    let mut deck = make_inputs(table, "[scene.lock]\ncast = { client = 1 }\n");
+    deck.templates.files.insert(path.into(), text.into());
+    deck.extras.single = true;
+    build_or_panic(&deck)
+}
+
+#[test]
+fn a_file_replaces_only_the_one_of_its_name() {
+    let site = build_with_template("page.html", "{% include \"partials/head.html\" %}Mine");
+    assert!(page_html(&site, "lock.html").contains("Mine"));
+
+    let site = build_with_template("style/slide.css", "h1 { color: red }");
+    let cover = include_str!("../../web/bundles/css/style/cover.css");
+    let (first_selector, _) = cover.split_once('{').expect("it has a rule");
+    assert!(page_html(&site, "index.html").contains(first_selector));
+}
+
+#[test]
+fn extra_css_comes_last_on_every_page() {
+    let site = build_with_template("style/extra.css", "h1 { color: red }");
+    for name in "index lock overview print read search present deck".split(' ') {
+        let page = page_html(&site, &format!("{name}.html"));
+        assert!(page.contains("h1 { color: red }</style>"), "{name}");
+    }
 }
 
 #[test]
 fn css_cannot_close_its_style_element() {
     let css = "a { b: '</style><script>' } /* </style> */ c::before { content: \"</STYLE>\" }";
     let (site, messages) = try_build(&deck_with_templates(&[("theme/calm.css", css)]));
-    let page =
-        support::deck::page_html(&site.unwrap_or_else(|| panic!("{messages}")), "index.html");
+    let page = page_html(&site.unwrap_or_else(|| panic!("{messages}")), "index.html");
     assert_eq!(page.to_lowercase().matches("</style").count(), 1, "{page}");
 }
 
@@ -107,8 +140,7 @@ fn what_browsers_would_not_load_is_a_warning() {
         ("page.html", &page),
         ("theme/calm.css", theme),
     ]));
-    let page =
-        support::deck::page_html(&site.unwrap_or_else(|| panic!("{messages}")), "index.html");
+    let page = page_html(&site.unwrap_or_else(|| panic!("{messages}")), "index.html");
     assert!(page.contains(&synod::page::csp::csp_hash("a()")), "{page}");
     for (name, place) in [
         ("logo.png", "page.html:"),

@@ -205,18 +205,20 @@ fn a_scene_that_keeps_the_simulator_is_listed_with_its_reason() {
 }
 
 #[test]
-fn a_deck_with_its_own_player_or_page_keeps_the_simulator() {
-    for (name, text) in [
-        ("bundles/player.js", "// My own player."),
-        ("page.html", include_str!("../../templates/page.html")),
+fn only_a_deck_with_its_own_player_keeps_the_simulator() {
+    let page = format!("{{# Mine. #}}{}", include_str!("../../templates/page.html"));
+    for (name, text, is_baked) in [
+        ("bundles/player.js", "// My own player.", false),
+        ("bundles/reader.js", "// My own reader.", true),
+        ("page.html", &page, true),
     ] {
         let mut inputs = make_deck(SCENE, PROTOCOL);
-        let text = format!("{text}\n");
         inputs.templates.files.insert(name.into(), text.into());
         let site = build_or_panic(&inputs);
-        assert!(read_film(&site).is_none(), "{name}");
-        let reason = site.simulated_scenes[0].reason.to_string();
-        assert_eq!(reason, "the deck has its own scripts or page templates");
+        assert_eq!(read_film(&site).is_some(), is_baked, "{name}");
+        let mut reasons = site.simulated_scenes.iter();
+        let names_player = reasons.any(|scene| scene.reason.to_string().contains("`player.js`"));
+        assert_eq!(names_player, !is_baked, "{name}");
     }
 }
 

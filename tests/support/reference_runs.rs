@@ -374,7 +374,6 @@ fn assemble_scenes(
         role_names: &role_names,
         translation: None,
         shaped_roles: &[],
-        needs_cards: false,
     };
     let parsed = parse::parse_scenes(&source, deck, &mut diagnostics);
     let verified = runs_searches.then(|| {

@@ -5,7 +5,7 @@ use support::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
 use synod::deck::caption::{CaptionContext, CaptionRoles};
 use synod::deck::slides::slide_scenes::SceneNames;
 use synod::deck::slides::slide_table::JoinedTable;
-use synod::deck::slides::{self, PageNaming, Slide};
+use synod::deck::slides::{self, Slide};
 use synod::diagnostic::{Diagnostics, Source};
 
 /// Reads the slides of a table in a deck without scenes.
@@ -23,7 +23,7 @@ pub fn parse_slide_table(table: &[u8], found: &mut Diagnostics) -> Vec<Slide> {
     };
     let table = JoinedTable::parse(&source, captions.files);
     let scenes = SceneNames::default();
-    slides::parse_slides(&table, &scenes, &captions, PageNaming::ByScene, found).visible
+    slides::parse_slides(&table, &scenes, &captions, found).visible
 }
 
 /// Returns the title, number and page of each slide in a table whose rows are titled A, B, …
@@ -169,17 +169,6 @@ fn a_link_to_the_number_of_a_slide_leads_on() {
         moved.contains("+ \"lock.html\" + location.search"),
         "{moved}"
     );
-    // Templates of that time look for it there.
-    let mut deck = make_inputs(table, scene);
-    let own = include_str!("../../templates/page.html").replace("deck.pages", "deck.none");
-    let own = own.replace(
-        "{% if deck.none %} data-pages=\"{{ deck.none }}\"{% endif %}",
-        "",
-    );
-    deck.templates
-        .files
-        .insert("page.html".to_string(), own.into_bytes());
-    assert!(page_html(&build_or_panic(&deck), "2.html").contains("<h1>Lock</h1>"));
 }
 
 #[test]
@@ -190,17 +179,9 @@ fn a_page_does_not_list_what_is_regular_in_its_deck() {
     };
     let (first, last) = (rows(&[0, 1, 2, 4, 7]), rows(&[10, 20, 30, 40, 45]));
     let table = format!("page\ttitle\tsubtitle\tscene\n{first}\tLock\tB\tlock\n{last}");
-    let mut deck = make_inputs(table.as_bytes(), "[scene.lock]\ncast = { client = 1 }\n");
+    let deck = make_inputs(table.as_bytes(), "[scene.lock]\ncast = { client = 1 }\n");
     let short = "data-states=\"0-2,4,7,46,10-40/10,45\" data-pages=\"+5 lock +5\"";
     assert!(page_html(&build_or_panic(&deck), "20.html").contains(short));
-
-    // A script of the deck's own may only know the long form.
-    let own = b"document.body.dataset.pages".to_vec();
-    let files = &mut deck.templates.files;
-    files.insert("bundles/reader.js".to_string(), own);
-    let long = "data-states=\"0-2,4,7,46,10,20,30,40,45\" \
-                data-pages=\"index 1 2 4 7 lock 10 20 30 40 45\"";
-    assert!(page_html(&build_or_panic(&deck), "20.html").contains(long));
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! A scene as its keys describe it, before any search has run.
 
+use crate::ValueForm;
 use crate::algorithm::Algorithm;
 use crate::appearance::Appearance;
 use crate::appearance::architecture::Architecture;
@@ -10,7 +11,6 @@ use crate::depiction::{Depiction, SequenceDiagramSettings};
 use crate::diagram::Diagram;
 use crate::exercise::Exercise;
 use crate::play::Play;
-use crate::{ValueForm, View};
 use diagnostic::Span;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -199,25 +199,6 @@ impl ParsedScene {
     /// Returns it with the roles that the key `hide` leaves out, so that readers can click them.
     pub fn with_all_roles(mut self) -> ParsedScene {
         self.change_with_variants(&|scene| scene.options.hidden_roles.clear());
-        self
-    }
-
-    /// Returns it as the scripts and style sheets of earlier versions expect: as cards with all
-    /// registers, and without a diagram.
-    pub(crate) fn into_cards(mut self) -> ParsedScene {
-        self.change_with_variants(&|scene| {
-            scene.appearance.view = View::Cards;
-            scene.options.outlines.clear();
-            scene.options.hidden_roles.clear();
-            if let Some(depiction @ Depiction::Diagram(_)) = scene.depiction_mut() {
-                *depiction = Depiction::Actors;
-            }
-
-            let has_timelines = scene.sequence_diagram().is_some();
-            for register in scene.appearance.registers.values_mut().flatten() {
-                register.is_hidden = has_timelines;
-            }
-        });
         self
     }
 

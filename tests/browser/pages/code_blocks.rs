@@ -12,11 +12,11 @@ fn build_deck(name: &str, line: &str) -> PathBuf {
         "title\tsubtitle\tscene\tmore\nA\tB\t\t\nPlain\t{code}\t\t{code}\n\
          Pictured\t{code}\ttells\t{code}\n"
     );
-    let protocols = [("drinks", super::copied_templates::PROTOCOL)];
+    let protocols = [("drinks", include_str!("../shapes.protocol"))];
     build_with_protocols(
         name,
         &slides,
-        super::copied_templates::SCENES,
+        include_str!("code_blocks.toml"),
         &protocols,
         &[],
     )

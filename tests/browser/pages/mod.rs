@@ -2,7 +2,6 @@
 
 pub mod accessibility;
 mod code_blocks;
-mod copied_templates;
 pub mod errors;
 mod first_animations;
 pub mod keys;
@@ -21,8 +20,6 @@ in_engine! { chromium, CHROMIUM:
     accessibility::shipped_deck_passes_axe,
     code_blocks::code_never_widens_a_page,
     code_blocks::code_on_paper_is_small_and_keeps_its_indent,
-    copied_templates::deck_with_an_earlier_slide_css_plays,
-    copied_templates::deck_with_all_earlier_templates_plays,
     errors::page_errors_are_detected,
     first_animations::long_diagram_scrolls_to_each_new_message,
     first_animations::text_beside_a_diagram_keeps_its_size,
@@ -45,7 +42,6 @@ in_engine! { chromium, CHROMIUM:
     ordinary_slides::covers_and_sections_stand_out,
     ordinary_slides::page_works_in_a_window_too_low_for_its_image,
     ordinary_slides::code_shrinks_to_fit_a_phone,
-    ordinary_slides::slides_fit_with_an_older_template,
     page_layout::slides_fit_every_screen,
     page_layout::right_to_left_deck_fits,
     page_layout::pages_are_readable_with_styles_blocked,

@@ -68,24 +68,6 @@ pub async fn code_shrinks_to_fit_a_phone(browser: &mut Browser) {
     browser.wait_for(is_indented).await;
 }
 
-/// Templates that authors have copied from earlier versions lack the class `plain` on such slides.
-pub async fn slides_fit_with_an_older_template(browser: &mut Browser) {
-    let template = include_str!("../../../templates/page.html");
-    let older = template.replace("{% if slide.plain %} plain", "{% if slide.plain %}");
-    assert_ne!(older, template);
-    let templates = repository_root().join("target/browser-tests/older-template/templates");
-    fs::create_dir_all(&templates).expect("target can be written");
-    fs::write(templates.join("page.html"), older).expect("target can be written");
-
-    let slides = format!("title\tsubtitle\nA lecture\tIts subtitle\nPoints\t{POINTS}\n");
-    let folder = build_test_deck("older-template", &slides, "");
-    browser.set_viewport(1280, 720).await;
-    browser.open(&file_url(&folder, "2.html")).await;
-    assert_eq!(browser.eval(LAYOUT_PROBLEMS).await, json!([]));
-    let controls = "document.querySelector('.controls').getBoundingClientRect().bottom";
-    assert_eq!(browser.eval(controls).await, json!(720));
-}
-
 /// Little text gets larger type and stays near its headline, code has space around it, and
 /// an image leaves two fifths of the width to the text.
 pub async fn text_uses_its_room_on_screen_and_on_paper(browser: &mut Browser) {

@@ -71,8 +71,6 @@ in_engine! { chromium, CHROMIUM:
     shapes::values_that_break_a_claim_are_joined,
     shapes::the_sentence_of_a_violation_stays_with_its_marks,
     shapes::actor_names_contain_the_visible_text,
-    shapes::deck_with_an_earlier_player_for_shapes_still_plays,
-    shapes::deck_with_the_player_for_cards_still_plays,
     shapes::still_picture_shows_the_messages_that_matter,
     shapes::shapes_are_visible_with_forced_colours,
     space_time_diagrams::diagram_grows_with_the_run,

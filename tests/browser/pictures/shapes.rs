@@ -1,16 +1,14 @@
 //! Tests how the player draws a run among shapes: colours, trails, walls and blame. Also tests the
-//! cards that remain for scenes that ask for them, and for decks with an older player.
+//! cards that remain for scenes that ask for them.
 
 use crate::pages::accessibility::load_and_run_axe;
 use crate::pictures::peer_layout::FIND_OVERLAPS;
 use crate::player::runs::actor_element_script;
 use serde_json::{Value, json};
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use support::browser::decks::{
-    HEADER, build_with_settings, file_url, lesson_output_dir, number_on_page, repository_root,
-    slide_url,
+    HEADER, build_with_settings, file_url, lesson_output_dir, number_on_page, slide_url,
 };
 use support::browser::engine::Browser;
 
@@ -323,60 +321,4 @@ pub async fn shapes_are_visible_with_forced_colours(browser: &mut Browser) {
             .replace("color(srgb 0 0 0)", "rgb(0, 0, 0)");
         assert_eq!(stroke, ink.to_string(), "{selector}");
     }
-}
-
-/// A deck that brings an edited copy of the first player for shapes plays, with its edit.
-pub async fn deck_with_an_earlier_player_for_shapes_still_plays(browser: &mut Browser) {
-    let name = format!("shape-player-{}", browser.engine.name);
-    let tests = repository_root().join("target/browser-tests");
-    let bundles = tests.join(&name).join("templates/bundles");
-    let player = include_str!("../../old_templates/618d26d7/bundles/player.js");
-    fs::create_dir_all(&bundles).expect("target can be written");
-    fs::write(
-        bundles.join("player.js"),
-        format!("{player};window.edited = true;"),
-    )
-    .expect("target can be written");
-
-    let folder = build_deck(&name);
-    open_at_beat(browser, &folder, SPREAD, 2).await;
-    assert_eq!(browser.eval("window.edited").await, json!(true));
-    let shapes = map_elements(browser, "[data-actor]", "it.matches('.figure')").await;
-    assert_eq!(shapes, json!([true, true, true]));
-    browser.click("[data-do=play]").await;
-    browser
-        .wait_for("!!document.querySelector('[data-message]')")
-        .await;
-    browser
-        .play_until("document.querySelectorAll('[data-value=milk]').length === 3")
-        .await;
-    open_at_beat(browser, &folder, SPREAD, 3).await;
-    assert_eq!(browser.eval(FIND_OVERLAPS).await[0], json!([]));
-}
-
-/// A deck that brings the player and the style sheet from before there were shapes gets cards, and
-/// plays.
-pub async fn deck_with_the_player_for_cards_still_plays(browser: &mut Browser) {
-    let name = format!("card-player-{}", browser.engine.name);
-    let tests = repository_root().join("target/browser-tests");
-    for file in ["bundles/player.js", "style/stage.css"] {
-        let from = repository_root().join("tests/old_templates");
-        let to = tests.join(&name).join("templates").join(file);
-        fs::create_dir_all(to.parent().expect("it is in a folder")).expect("target can be written");
-        fs::copy(from.join(file), to).expect("target can be written");
-    }
-
-    let folder = build_deck(&name);
-    open_at_beat(browser, &folder, SPREAD, 2).await;
-    let cards = map_elements(browser, "[data-actor]", "!!it.querySelector('.panel')").await;
-    assert_eq!(cards, json!([true, true, true]));
-    browser.click("[data-do=play]").await;
-    browser
-        .wait_for("!!document.querySelector('[data-message]')")
-        .await;
-    browser
-        .play_until("document.querySelectorAll('[data-value=milk]').length === 3")
-        .await;
-    open_at_beat(browser, &folder, SPREAD, 3).await;
-    assert_eq!(browser.eval(FIND_OVERLAPS).await[0], json!([]));
 }

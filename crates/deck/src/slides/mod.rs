@@ -186,26 +186,16 @@ impl Navigation {
     }
 }
 
-/// How to name the page of a row whose author has given it no number.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PageNaming {
-    /// After its scene, if it has one, so that links to it survive when rows are inserted.
-    ByScene,
-    /// After the number that it is assigned, which older custom templates rely on.
-    ByNumber,
-}
-
 /// Builds the slides of a table, and reports its errors. The slides can show any of `scenes`.
 pub fn parse_slides(
     table: &JoinedTable,
     scenes: &SceneNames<'_>,
     captions: &CaptionContext<'_>,
-    naming: PageNaming,
     diagnostics: &mut Diagnostics,
 ) -> Slides {
     table.report(diagnostics);
     warn_about_hidden_columns(&table.table, diagnostics);
-    let outline = Outline::new(table, scenes, naming, diagnostics);
+    let outline = Outline::new(table, scenes, diagnostics);
 
     // Rendering embeds the images in the texts, so their total size has to be checked first.
     if let Some(error) = image_uses::find_size_error(outline.block_texts(), captions.files) {
@@ -248,7 +238,6 @@ impl<'t> Outline<'t> {
     fn new(
         table: &'t JoinedTable,
         scenes: &SceneNames<'t>,
-        naming: PageNaming,
         diagnostics: &mut Diagnostics,
     ) -> Outline<'t> {
         let last_state = scenes.last_state.as_ref().map(|state| state.value);
@@ -265,9 +254,7 @@ impl<'t> Outline<'t> {
         };
 
         // Hidden rows get names too, so that hiding a slide does not pass its name on to another.
-        if naming == PageNaming::ByScene {
-            outline.name_pages_after_scenes();
-        }
+        outline.name_pages_after_scenes();
         outline.separate_hidden_rows(diagnostics);
         outline
     }

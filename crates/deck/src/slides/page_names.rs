@@ -1,9 +1,8 @@
 //! Gives each page a name that it keeps when rows are inserted or moved.
 //!
 //! A slide with an explicit number is named after it: `16.html`. Any other is named after its
-//! scene. Without a scene, if the name has no Latin letters, and if a deck has templates or scripts
-//! for an earlier version, the page has the number that Synod assigns. Headlines are not used,
-//! because correcting one would break the links to its page.
+//! scene. Without a scene, or if the name has no Latin letters, the page has the number that Synod
+//! assigns. Headlines are not used, because correcting one would break the links to its page.
 
 use std::collections::BTreeMap;
 use unicode_normalization::UnicodeNormalization;

@@ -5,10 +5,10 @@
 
 use crate::columns::{SlideColumn, TextFormat};
 use crate::markdown::public_text::remove_hidden_text;
+use crate::slides::Outline;
 use crate::slides::row_order::NumberedRow;
 use crate::slides::slide_scenes::SceneNames;
 use crate::slides::slide_table::{JoinedTable, PAUSE};
-use crate::slides::{Outline, PageNaming};
 use std::collections::BTreeMap;
 use table::tsv;
 
@@ -35,7 +35,7 @@ pub fn write_public_table(
     scenes: &SceneNames<'_>,
     has_notes: bool,
 ) -> PublicTable {
-    let outline = Outline::new(table, scenes, PageNaming::ByScene, &mut Vec::new());
+    let outline = Outline::new(table, scenes, &mut Vec::new());
     let mut texts = BTreeMap::new();
     let rows = outline.visible.iter();
     let rows = rows.map(|row| copy_cells(&outline, row, has_notes, &mut texts));

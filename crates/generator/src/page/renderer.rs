@@ -74,27 +74,21 @@ impl<'a> PageRenderer<'a> {
         languages: Vec<OtherLanguage>,
     ) -> PageRenderer<'a> {
         let settings = &deck.settings;
-        // A deck's own templates and scripts may read these lists, so they get the long form.
-        let encoding = if templates.has_custom_code {
-            order::ListEncoding::Long
-        } else {
-            order::ListEncoding::Short
-        };
         let context = DeckContext {
             title: settings.title.clone(),
             description: settings.description.clone(),
             author: settings.author.clone(),
             language: settings.language.clone(),
             direction: TextDirection::for_language(&settings.language),
-            states: order::encode_slide_states_as_ranges(&deck.slides, encoding),
-            pages: order::encode_page_names(&deck.slides, encoding),
+            states: order::encode_slide_states_as_ranges(&deck.slides),
+            pages: order::encode_page_names(&deck.slides),
             last: deck.slides.last().map_or(0, |slide| slide.number),
             footer: deck.footer.html.clone(),
             logo: !deck.logo.is_empty(),
             keeps_captions: !settings.has_stories,
             above: series.is_some(),
             front: series.map_or(String::new(), |_| "../index.html".to_string()),
-            reports_blocked_code: !templates.has_custom_code,
+            reports_blocked_code: !templates.scripts.has_custom(),
             read: unused_page_name(deck, "read"),
             search: match series {
                 Some(_) => format!("../{SITE_SEARCH_PAGE}"),
@@ -194,10 +188,10 @@ impl<'a> PageRenderer<'a> {
         (!page.is_empty()).then_some(ExitLink { page, words })
     }
 
-    /// Returns the name of the script for a page with only text. A deck's own templates may add
-    /// anything to it.
+    /// Returns the name of the script for a page with only text. A deck's own `reader.js` replaces
+    /// it, too.
     pub(crate) fn script_for_text(&self) -> &'static str {
-        if self.templates.has_custom_code {
+        if self.templates.scripts.is_custom("reader") {
             "reader"
         } else {
             "text"
@@ -212,7 +206,9 @@ impl<'a> PageRenderer<'a> {
             .unwrap_or_else(PoisonError::into_inner);
         let text = cache.entry(style).or_insert_with_key(|style| {
             let parts = self.templates.styles.concat_with_common(&style.stylesheets);
-            Value::safe_string(&(parts + &style.text_css + &self.deck.logo + &style.picture_css))
+            self.templates
+                .styles
+                .finish(&(parts + &style.text_css + &self.deck.logo + &style.picture_css))
         });
         text.clone()
     }

@@ -7,8 +7,8 @@ use crate::page::documents::overview;
 use crate::page::renderer::PageRenderer;
 use crate::page::slide::steps::count_text_steps;
 use crate::page::templates;
+use crate::page::templates::Templates;
 use crate::page::templates::built_in::TemplateFiles;
-use crate::page::templates::{Templates, deprecations};
 use crate::site::animation::choose_front_page_scene;
 use crate::site::bake_cache::BakeCache;
 use crate::site::inputs::{BuildOptions, Inputs, Progress, ProgressCallback};
@@ -48,7 +48,6 @@ pub(super) fn render_site(
     let scenes = storyboards.scenes_by_slide();
     let options = target.inputs.extras;
 
-    deprecations::warn_about_homework_in_old_templates(target.files, &scenes, diagnostics);
     lint::warn_about_unseen_content(deck, storyboards, &content.scenes, diagnostics);
     if options.advice {
         let theme = target

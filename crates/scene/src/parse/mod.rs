@@ -374,8 +374,5 @@ fn adapt_to_deck(mut scene: ParsedScene, deck: SceneEnvironment<'_>) -> ParsedSc
     if !deck.value_names.is_empty() {
         scene = scene.translated(&|text| deck.value_names.replace_in(text));
     }
-    if deck.needs_cards {
-        scene = scene.into_cards();
-    }
     scene
 }

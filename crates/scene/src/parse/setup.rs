@@ -51,8 +51,6 @@ pub struct SceneEnvironment<'a> {
     pub shaped_roles: &'a [&'a str],
     /// The translation of its texts, unless it is built in its own language.
     pub translation: Option<&'a Translation>,
-    /// Whether it has a player of its own that can only draw cards.
-    pub needs_cards: bool,
 }
 
 impl SceneEnvironment<'_> {

@@ -147,7 +147,7 @@ fn build_site_context(templates: &Templates, title: &str, language: &str) -> Val
         language: language.to_string(),
         direction: TextDirection::for_language(language),
         search: SITE_SEARCH_PAGE.to_string(),
-        reports_blocked_code: !templates.has_custom_code,
+        reports_blocked_code: !templates.scripts.has_custom(),
         ..DeckContext::default()
     })
 }
@@ -233,7 +233,7 @@ pub(crate) fn render_front_page(
             deck: &build_site_context(templates, title, language),
             title: title.to_string(),
             policy: POLICY_PLACEHOLDER,
-            style: Value::safe_string(&style),
+            style: templates.styles.finish(&style),
             first: templates.scripts.get("first"),
             is_index: true,
             preview: None,

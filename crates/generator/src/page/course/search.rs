@@ -124,7 +124,9 @@ pub(crate) fn render_search_page(
             deck,
             title: format!("{} · {title}", templates.words.text("search")),
             policy: POLICY_PLACEHOLDER,
-            style: Value::safe_string(&templates.styles.concat_with_common(&["search"])),
+            style: templates
+                .styles
+                .finish(&templates.styles.concat_with_common(&["search"])),
             first: templates.scripts.get("first"),
             is_index: false,
             preview: None,

@@ -9,7 +9,6 @@ use draw::storyboard::Storyboard;
 use scene::Scene;
 use serde::Serialize;
 use sha2::{Digest, Sha256};
-use tera::Value;
 
 /// The number of bytes of a hash that form the code of an exam.
 const CODE_BYTES: usize = 3;
@@ -66,7 +65,7 @@ impl PageRenderer<'_> {
         let [questions, answers] = [false, true].map(|is_key| {
             let title = self.deck_context.title.clone();
             let context = ExamPage {
-                head: self.build_page_head(title, Value::safe_string(&style), "".into()),
+                head: self.build_page_head(title, self.templates.styles.finish(&style), "".into()),
                 is_key,
                 code: &code,
                 seed: is_key.then_some(seed),

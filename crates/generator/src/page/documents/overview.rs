@@ -10,7 +10,6 @@ use deck::columns::SlideColumn;
 use deck::slides::Slide;
 use diagnostic::Diagnostics;
 use scene::Scene;
-use tera::Value;
 
 /// Renders the overview.
 pub(crate) fn render_overview(
@@ -36,7 +35,7 @@ pub(crate) fn render_overview(
     let context = OverviewPage {
         head: pages.build_page_head(
             title,
-            Value::safe_string(&style),
+            templates.styles.finish(&style),
             templates.scripts.get("first"),
         ),
         script: templates.scripts.get(pages.script_for_text()),

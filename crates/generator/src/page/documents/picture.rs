@@ -28,7 +28,8 @@ pub(crate) fn render_animated_svg(
     ];
     let stylesheets = stylesheets
         .into_iter()
-        .chain(styles::diagram_styles([scene]));
+        .chain(styles::diagram_styles([scene]))
+        .chain(["extra"]);
     let style: String = stylesheets.map(|name| templates.styles.get(name)).collect();
     let metadata = SvgMetadata {
         title: if title.is_empty() {

@@ -31,7 +31,6 @@ use scene::Scene;
 use scene::picture::describe;
 use scene::play::Play;
 use std::sync::Arc;
-use tera::Value;
 
 /// The maximum number of beats per sheet; more would be too small to read.
 const FRAMES_PER_SHEET_MAX: usize = 4;
@@ -52,7 +51,7 @@ impl PageRenderer<'_> {
         let style = self.print_css(&self.scenes)
             + &SharedImages::extract_repeated(list_sheet_html(&mut sheets));
         let context = PrintPage {
-            head: self.build_page_head(title, Value::safe_string(&style), "".into()),
+            head: self.build_page_head(title, self.templates.styles.finish(&style), "".into()),
             sheets,
             algorithms: self.render_offered_algorithms(),
             has_notes,
@@ -177,8 +176,7 @@ impl PageRenderer<'_> {
             .iter()
             .map(|svg| strip_redundant_attributes(svg))
             .collect();
-        // A deck's own template may leave out a picture, and its own script knows no references.
-        if !self.templates.has_custom_code && scene.parsed.algorithm().is_none() {
+        if scene.parsed.algorithm().is_none() {
             minified =
                 replace_with_references(&Vec::from_iter(minified.iter().map(String::as_str)));
         }

@@ -110,7 +110,11 @@ impl PageRenderer<'_> {
         let title = self.deck_context.title.clone();
         let scripts = &self.templates.scripts;
         let context = ReadingPage {
-            head: self.build_page_head(title, Value::safe_string(&style), scripts.get("first")),
+            head: self.build_page_head(
+                title,
+                self.templates.styles.finish(&style),
+                scripts.get("first"),
+            ),
             script: scripts.get("read"),
             has_stories: slides.iter().any(|slide| !slide.told.is_empty()),
             slides,

@@ -110,7 +110,7 @@ impl PageRenderer<'_> {
         let names = STYLES.into_iter().chain(diagrams);
         let names = names.chain(["backdrop", "rule", "algorithm", "screen"]);
         let style: String = names.map(|name| self.templates.styles.get(name)).collect();
-        let style = Value::safe_string(&(style + &self.deck.logo));
+        let style = self.templates.styles.finish(&(style + &self.deck.logo));
         let context = ScreenPage {
             head: self.build_page_head(self.deck_context.title.clone(), style, "".into()),
             slides: slides.collect(),

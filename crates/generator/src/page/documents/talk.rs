@@ -128,12 +128,7 @@ impl PageRenderer<'_> {
         } else {
             image_selector(images.add(text))
         };
-        // A deck's own script may be a copy of an earlier one, which only knows strings.
-        if self.templates.has_custom_code {
-            text.into()
-        } else {
-            json!({ "after": rule })
-        }
+        json!({ "after": rule })
     }
 
     fn build_presenter_page_context<'s>(
@@ -153,7 +148,7 @@ impl PageRenderer<'_> {
         let title = self.deck_context.title.clone();
         TalkPage {
             notes,
-            head: self.build_page_head(title, tera::Value::safe_string(style), "".into()),
+            head: self.build_page_head(title, self.templates.styles.finish(style), "".into()),
             sheets,
             has_notes,
             talk: tera::Value::safe_string(&embed::to_script_safe_json(talk)),

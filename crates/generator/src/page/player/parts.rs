@@ -57,24 +57,6 @@ pub(crate) fn select_bundles(
     used.map(|(name, _)| name).collect()
 }
 
-/// Returns the name under which a deck's own script replaces the player only on slides like this
-/// one. Earlier versions had a built-in player of each name.
-pub(crate) fn custom_player_name(
-    scene: &Scene,
-    wire: &WireScene<'_>,
-    has_lists: bool,
-) -> &'static str {
-    if wire.run.dare.is_some() || wire.homework.is_some() {
-        "game"
-    } else if has_extra_controls(scene) {
-        "player"
-    } else if has_lists {
-        "lists"
-    } else {
-        "basic"
-    }
-}
-
 /// Whether any expression in a serialized scene needs `lists.js`. Expressions are in rules, texts,
 /// claims, stories, variants and diagrams. A search for their names cannot overlook one of these.
 pub(crate) fn has_list_nodes(fields: &Fields) -> bool {

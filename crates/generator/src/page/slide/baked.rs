@@ -25,8 +25,8 @@ pub struct SimulatedScene {
 /// Why a scene is not baked. It prints as the end of the sentence "… because …".
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SimulationReason {
-    /// Those may expect the data of the simulator.
-    OwnTemplates,
+    /// The deck's `player.js` replaces the replayer, too.
+    OwnPlayer,
     /// The scene itself is the reason.
     Scene(Obstacle),
 }
@@ -34,8 +34,8 @@ pub enum SimulationReason {
 impl fmt::Display for SimulationReason {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            SimulationReason::OwnTemplates => {
-                write!(f, "the deck has its own scripts or page templates")
+            SimulationReason::OwnPlayer => {
+                write!(f, "the deck has its own `player.js`")
             }
             SimulationReason::Scene(obstacle) => obstacle.fmt(f),
         }
@@ -79,8 +79,8 @@ impl PageRenderer<'_> {
 
     /// Finds the runs of the slide at `index`, and films them.
     fn bake_slide(&self, index: usize, scene: &Scene) -> Baking {
-        if self.templates.has_custom_code {
-            return Err(SimulationReason::OwnTemplates);
+        if self.templates.scripts.is_custom("player") {
+            return Err(SimulationReason::OwnPlayer);
         }
         let runs =
             RunTree::explore(scene, self.is_cover(index)).map_err(SimulationReason::Scene)?;

@@ -9,17 +9,8 @@ use deck::slides::Slide;
 /// The minimum number of slides in a run that is worth compressing.
 const RUN_LENGTH_MIN: usize = 4;
 
-/// The encoding of the lists.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ListEncoding {
-    /// Ranges may have a step, and runs of pages named after their states are just counted.
-    Short,
-    /// Uses neither, because a deck's custom templates and scripts may not understand them.
-    Long,
-}
-
 /// Encodes the states of the slides in order, as ranges with an optional step: `0-3,7,4,10-90/10`.
-pub(crate) fn encode_slide_states_as_ranges(slides: &[Slide], encoding: ListEncoding) -> String {
+pub(crate) fn encode_slide_states_as_ranges(slides: &[Slide]) -> String {
     let states: Vec<u32> = slides.iter().map(|slide| slide.state).collect();
     let mut ranges = Vec::new();
 
@@ -28,11 +19,8 @@ pub(crate) fn encode_slide_states_as_ranges(slides: &[Slide], encoding: ListEnco
         // The first two states set the step. If the second is lower, it is 0, and the first stands
         // alone.
         let step = more.first().map_or(0, |next| next.saturating_sub(*first));
-        let may_step = step == 1 || encoding == ListEncoding::Short;
         let steps = rest.windows(2);
-        let count = 1 + steps
-            .take_while(|pair| may_step && pair[0] + step == pair[1])
-            .count();
+        let count = 1 + steps.take_while(|pair| pair[0] + step == pair[1]).count();
 
         let last = rest[count - 1];
         let (range, count) = match step {
@@ -49,7 +37,7 @@ pub(crate) fn encode_slide_states_as_ranges(slides: &[Slide], encoding: ListEnco
 
 /// Encodes the file names of all pages without the extension. `+20` stands for twenty pages named
 /// after their states. Empty if all but the first are named that way.
-pub(crate) fn encode_page_names(slides: &[Slide], encoding: ListEncoding) -> String {
+pub(crate) fn encode_page_names(slides: &[Slide]) -> String {
     let has_no_name = |slide: &Slide| slide.former_page.is_none();
     if slides.iter().all(has_no_name) {
         return String::new();
@@ -58,7 +46,7 @@ pub(crate) fn encode_page_names(slides: &[Slide], encoding: ListEncoding) -> Str
     let mut names = Vec::new();
     // A slide with a name of its own always forms a run of one.
     for run in slides.chunk_by(|previous, next| has_no_name(previous) && has_no_name(next)) {
-        if run.len() >= RUN_LENGTH_MIN && encoding == ListEncoding::Short {
+        if run.len() >= RUN_LENGTH_MIN {
             names.push(format!("+{}", run.len()));
         } else {
             let pages = run.iter().map(|slide| slide.page.trim_end_matches(".html"));

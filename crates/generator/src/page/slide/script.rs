@@ -3,7 +3,6 @@
 use crate::page::context::BakedContext;
 use crate::page::embed;
 use crate::page::player::parts;
-use crate::page::player::wire::earlier::EarlierFields;
 use crate::page::player::wire::json::to_non_empty_fields;
 use crate::page::player::wire::scene::WireScene;
 use crate::page::renderer::PageRenderer;
@@ -34,20 +33,14 @@ impl PageRenderer<'_> {
     ) -> Option<Player> {
         let mut wire = WireScene::new(scene, self.scene_mode)?;
         wire.pictures = Some(pictures);
-        let mut fields = to_non_empty_fields(&wire);
-        let has_lists = parts::has_list_nodes(&fields);
+        let fields = to_non_empty_fields(&wire);
 
-        let scripts = &self.templates.scripts;
-        let names = [parts::custom_player_name(scene, &wire, has_lists), "player"];
-        let bundles = match names.into_iter().find(|name| scripts.is_custom(name)) {
-            Some(custom) => {
-                fields.extend(to_non_empty_fields(&EarlierFields::new(scene)?));
-                vec![custom]
-            }
-            None => {
-                let slide = &self.deck.slides[index];
-                parts::select_bundles(slide, scene, &wire, has_lists, self.is_cover(index))
-            }
+        let bundles = if self.templates.scripts.is_custom("player") {
+            vec!["player"]
+        } else {
+            let slide = &self.deck.slides[index];
+            let has_lists = parts::has_list_nodes(&fields);
+            parts::select_bundles(slide, scene, &wire, has_lists, self.is_cover(index))
         };
         Some(Player {
             bundles,

@@ -3,10 +3,9 @@
 pub mod built_in;
 mod css_fallbacks;
 mod css_urls;
-pub(crate) mod deprecations;
 mod scripts;
-mod sheet_version;
 pub mod styles;
+mod unknown_words;
 
 use crate::page::chunks::{self, ChunkWriter, Contents};
 use crate::page::csp::{self, HashCache, PageResources, PageWithoutPolicy};
@@ -36,8 +35,6 @@ pub(crate) struct Templates {
     files: TemplateFiles,
     /// Whether the deck overrides any HTML template.
     has_custom_html: bool,
-    /// Whether it overrides any HTML template or script.
-    pub has_custom_code: bool,
     /// The styles.
     pub styles: Styles,
     /// The scripts.
@@ -101,7 +98,7 @@ impl Templates {
         words: &Arc<Words>,
         diagnostics: &mut Diagnostics,
     ) -> Templates {
-        deprecations::warn_about_unknown_word_keys(files, words, diagnostics);
+        unknown_words::warn_about_unknown_word_keys(files, words, diagnostics);
         let scripts = Scripts::new(files, words, diagnostics);
 
         // The built-in templates are the same for every deck of a site, and for every rebuild.
@@ -122,14 +119,10 @@ impl Templates {
             }
         }
 
-        let has_custom_scripts = files
-            .iter()
-            .any(|(path, file)| path.ends_with(".js") && !built_in::is_built_in_template(file));
         Templates {
             tera,
             files: files.clone(),
             has_custom_html,
-            has_custom_code: has_custom_html || has_custom_scripts,
             styles: Styles::new(files, &self::theme_file_path(theme)),
             scripts,
             hash_cache: HashCache::default(),

@@ -19,14 +19,11 @@ use words::Words;
 const UNSAFE_SEQUENCES: [(&str, &str); 2] = [("</script", "<\\/script"), ("<!--", "\\x3c!--")];
 
 /// The scripts that use translations, apart from those that are added to another one.
-const LOCALIZED_SCRIPTS: [&str; 10] = [
+const LOCALIZED_SCRIPTS: [&str; 7] = [
     "reader",
     "text",
-    "basic",
-    "lists",
     "player",
     "player/core",
-    "game",
     "exercise",
     "present",
     "search",
@@ -101,6 +98,11 @@ impl Scripts {
     pub fn is_custom(&self, name: &str) -> bool {
         let script = self.files.get(name);
         script.is_some_and(|script| !built_in::is_built_in_template(&script.file))
+    }
+
+    /// Whether the deck has any script of its own.
+    pub fn has_custom(&self) -> bool {
+        self.files.keys().any(|name| self.is_custom(name))
     }
 
     /// Concatenates scripts once, so that all pages with these share one string.

@@ -2,12 +2,13 @@
 //! sheets that it uses.
 
 use crate::page::templates::built_in::{self, TemplateFiles};
-use crate::page::templates::{css_fallbacks, deprecations};
+use crate::page::templates::css_fallbacks;
 use diagnostic::Source;
 use scene::Scene;
 use scene::diagram::Diagram;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use tera::Value;
 
 /// The style sheets that every page uses. `theme` stands for the deck's theme.
 const COMMON_STYLES: [&str; 8] = [
@@ -20,8 +21,7 @@ pub struct Styles {
 }
 
 struct LazyStyleSheet {
-    /// One file, or a deck's copy of an earlier version and then the built-in one.
-    files: Vec<Arc<Source>>,
+    file: Arc<Source>,
     /// The CSS to inline, once a page has used it.
     prepared: OnceLock<String>,
 }
@@ -29,7 +29,7 @@ struct LazyStyleSheet {
 impl LazyStyleSheet {
     fn new(file: &Arc<Source>) -> LazyStyleSheet {
         LazyStyleSheet {
-            files: vec![file.clone()],
+            file: file.clone(),
             prepared: OnceLock::new(),
         }
     }
@@ -38,25 +38,12 @@ impl LazyStyleSheet {
 impl Styles {
     /// Collects the style sheets among `files`, with the file at `theme_path` as the theme.
     pub fn new(files: &TemplateFiles, theme_path: &str) -> Styles {
-        // Otherwise the built-in rules would come later and override those of the custom file.
-        let is_unsplit = deprecations::has_legacy_monolithic_slide_css(files);
         let mut styles = BTreeMap::new();
         for (path, file) in files {
             let name = path.strip_prefix("style/");
-            let Some(name) = name.and_then(|name| name.strip_suffix(".css")) else {
-                continue;
-            };
-            if is_unsplit && deprecations::SPLIT_OFF_STYLES.contains(&name) {
-                continue;
+            if let Some(name) = name.and_then(|name| name.strip_suffix(".css")) {
+                styles.insert(name.to_string(), LazyStyleSheet::new(file));
             }
-
-            let mut sheet = LazyStyleSheet::new(file);
-            // Without its band, a long caption would cover the picture. The built-in layout sets no
-            // colours, so the author's own still apply.
-            if deprecations::lacks_text_band(name, file) {
-                sheet.files.extend(built_in::template_files().remove(path));
-            }
-            styles.insert(name.to_string(), sheet);
         }
 
         if let Some(theme) = files.get(theme_path) {
@@ -67,10 +54,10 @@ impl Styles {
 
     /// Returns the style sheet with this name, ready to be inlined; empty if there is none.
     pub(crate) fn get(&self, name: &str) -> &str {
-        let Some(LazyStyleSheet { files, prepared }) = self.sheets.get(name) else {
+        let Some(LazyStyleSheet { file, prepared }) = self.sheets.get(name) else {
             return "";
         };
-        prepared.get_or_init(|| files.iter().map(|file| prepare(file)).collect())
+        prepared.get_or_init(|| prepare(file))
     }
 
     /// Returns all style sheets that pages have used so far.
@@ -78,12 +65,18 @@ impl Styles {
         self.sheets
             .values()
             .filter_map(|sheet| Some(sheet.prepared.get()?.as_str()))
+            .filter(|css| !css.is_empty())
     }
 
     /// Concatenates the style sheets that every page uses, followed by those in `names`.
     pub fn concat_with_common(&self, names: &[&str]) -> String {
         let all = COMMON_STYLES.iter().chain(names);
         all.map(|name| self.get(name)).collect()
+    }
+
+    /// Completes the CSS of a page with `extra.css`, which has the last word.
+    pub(crate) fn finish(&self, css: &str) -> Value {
+        Value::safe_string(&[css, self.get("extra")].concat())
     }
 }
 
@@ -173,44 +166,6 @@ mod tests {
             }
             let style = Styles::new(&files, "theme/own.css").concat_with_common(&[]);
             assert!(style.contains(expected) && !style.contains("</"), "{theme}");
-        }
-    }
-
-    #[test]
-    fn an_unsplit_slide_css_replaces_the_split_off_styles() {
-        let mut files = built_in::template_files();
-        assert!(Styles::new(&files, "").get("cover").contains(".lead"));
-
-        let own = Source::new("templates/style/slide.css", ".lead { color: red }");
-        files.insert("style/slide.css".to_string(), own);
-        assert_eq!(Styles::new(&files, "").get("cover"), "");
-    }
-
-    #[test]
-    fn the_built_in_layout_follows_only_a_copy_without_a_band() {
-        let mut files = built_in::template_files();
-        let layout = Styles::new(&files, "").get("pictured").to_string();
-        for (copy, rest) in [("a { color: red }", &*layout), ("a { --band: 1em }", "")] {
-            let own = Source::new("templates/style/pictured.css", copy);
-            files.insert("style/pictured.css".to_string(), own);
-            let styles = Styles::new(&files, "");
-            assert_eq!(styles.get("pictured"), format!("{copy}{rest}"));
-        }
-    }
-
-    #[test]
-    fn comments_do_not_decide_the_version_of_a_copy() {
-        let mut files = built_in::template_files();
-        let current = strip_comments_and_indentation(&files["style/slide.css"].text);
-        let unsplit = ".controls, .lead, .prose, .judged, .beats { color: red }";
-        for (copy, is_split) in [
-            (format!("{current} .lead {{ color: red }}"), true),
-            (format!("{current} /* {unsplit} */"), true),
-            (format!("/* cover.css */ {unsplit}"), false),
-        ] {
-            let own = Source::new("templates/style/slide.css", copy);
-            files.insert("style/slide.css".to_string(), own);
-            assert_eq!(!Styles::new(&files, "").get("cover").is_empty(), is_split);
         }
     }
 }

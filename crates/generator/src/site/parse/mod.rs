@@ -23,7 +23,6 @@ mod scene_texts;
 
 use crate::page::templates;
 use crate::page::templates::built_in::DEFAULT_VALUE_COLOURS;
-use crate::page::templates::deprecations;
 use crate::site::parse::cover::{keep_cover_with_typed_title, with_roles_that_readers_click};
 use crate::site::parse::protocols::{
     add_protocol_value_translations, parse_protocols, role_display_names,
@@ -34,8 +33,8 @@ use crate::site::read::files::load_optional_file;
 use deck::caption::{CaptionContext, CaptionRoles};
 use deck::formula::macros::Macros;
 use deck::settings::{RoleSettings, ValueSetting};
+use deck::slides::parse_slides;
 use deck::slides::slide_scenes::SceneNames;
-use deck::slides::{PageNaming, parse_slides};
 use deck::value_names::ValueNames;
 use deck::{Deck, settings};
 use diagnostic::{Diagnostics, has_errors};
@@ -172,7 +171,6 @@ impl<'a> DeckParser<'a> {
             role_names: &role_display_names(self.role_settings(), protocols, sources.translation),
             value_names: &self.value_names,
             translation: sources.translation,
-            needs_cards: deprecations::needs_cards(sources.template_files),
         };
         let source = load_optional_file(&sources.inputs.content, "scenes.toml", diagnostics);
         parse_scenes(&source, environment, diagnostics)
@@ -214,7 +212,7 @@ impl<'a> DeckParser<'a> {
             is_complete: self.is_complete,
             last_state: settings.and_then(|settings| settings.last_state.clone()),
         };
-        let slides = parse_slides(table, &names, captions, self.page_naming(), diagnostics);
+        let slides = parse_slides(table, &names, captions, diagnostics);
 
         // Invalid settings only stop us here, after the errors in the rows have been reported.
         let mut deck = Deck::new(settings?.clone(), slides, captions, diagnostics)?;
@@ -244,15 +242,6 @@ impl<'a> DeckParser<'a> {
             files: &self.sources.inputs.content.files,
             translation: self.sources.translation,
             reveal: Default::default(),
-        }
-    }
-
-    /// Returns how pages must be named for the deck's templates to find them.
-    fn page_naming(&self) -> PageNaming {
-        if deprecations::assumes_numbered_pages(self.sources.template_files) {
-            PageNaming::ByNumber
-        } else {
-            PageNaming::ByScene
         }
     }
 

@@ -1,11 +1,11 @@
 //! Merges a deck's own templates with the built-in ones.
 
+use crate::page::templates::built_in;
 use crate::page::templates::built_in::TemplateFiles;
-use crate::page::templates::{built_in, deprecations};
 use crate::site::inputs::Folder;
 use deck::image::strip_embedded_images;
+use diagnostic::help::Help;
 use diagnostic::{Diagnostic, Diagnostics, Source, suggest};
-use std::sync::Arc;
 
 /// Returns the built-in templates, overridden and extended by the deck's own. Warns about those
 /// that no page uses.
@@ -14,10 +14,6 @@ pub fn merge_with_built_in_templates(
     diagnostics: &mut Diagnostics,
 ) -> TemplateFiles {
     let mut files: TemplateFiles = built_in::template_files();
-    let has_bundles = deck_templates
-        .files
-        .keys()
-        .any(|path| path.starts_with("bundles/"));
     for (path, bytes) in &deck_templates.files {
         let source = Source::from_bytes(
             &format!("{}/{path}", deck_templates.name),
@@ -25,15 +21,10 @@ pub fn merge_with_built_in_templates(
             diagnostics,
         );
         if !files.contains_key(path) && !is_extra_template_used(deck_templates, path) {
-            // A deck may keep the source modules of its bundles beside them.
-            let is_module = path.ends_with(".js") && !path.starts_with("bundles/");
-            if !is_module || !has_bundles {
-                diagnostics.push(unused_template_warning(&source, path, is_module, &files));
-            }
-        } else if files
-            .get(path)
-            .is_none_or(|ours| !deprecations::is_unchanged_copy(path, &ours.text, &source.text))
-        {
+            let message = format!("no page uses `{path}`");
+            let help = describe_remedy(path, &files);
+            diagnostics.push(Diagnostic::warning(source.span(0..0), message).help(help));
+        } else if files.get(path).is_none_or(|ours| ours.text != source.text) {
             // An unchanged copy keeps counting as built in.
             let text = strip_embedded_images(&source.text);
             files.insert(path.clone(), Source::new(source.path.clone(), text));
@@ -44,32 +35,27 @@ pub fn merge_with_built_in_templates(
 
 /// Returns whether pages use a deck's template that has no built-in counterpart.
 fn is_extra_template_used(deck_templates: &Folder, path: &str) -> bool {
-    let is_partial = path.starts_with("partials/");
+    let mut others = deck_templates.files.iter();
+    let includes_it = |(name, text): (&String, &Vec<u8>)| {
+        name != path && name.ends_with(".html") && mentions_path(text, path)
+    };
     path.starts_with("theme/")
         || path.starts_with("words/")
-        || deprecations::PARTIAL_PLAYERS.contains(&path)
-        || is_partial
-            && deck_templates
-                .files
-                .values()
-                .any(|text| mentions_path(text, path))
+        || (path.ends_with(".html") && others.any(includes_it))
 }
 
-fn unused_template_warning(
-    source: &Arc<Source>,
-    path: &str,
-    is_module: bool,
-    known: &TemplateFiles,
-) -> Diagnostic {
-    let remedy = if is_module {
-        "to replace a script, name your file `bundles/first.js`, `bundles/reader.js` or \
-         `bundles/player.js`"
-            .into()
-    } else {
-        suggest::unknown_name_help(path, known.keys().map(String::as_str))
-    };
-    let message = format!("no page uses `{path}`");
-    Diagnostic::warning(source.span(0..0), message).help(remedy)
+fn describe_remedy(path: &str, known: &TemplateFiles) -> Help {
+    match path.rsplit('.').next() {
+        Some("js") => {
+            "to replace a script, name your file `bundles/first.js`, `bundles/reader.js` \
+                       or `bundles/player.js`"
+                .into()
+        }
+        Some("css") => "to add rules, name your file `style/extra.css`; to replace a built-in \
+                        sheet, give it that sheet's name"
+            .into(),
+        _ => suggest::unknown_name_help(path, known.keys().map(String::as_str)),
+    }
 }
 
 /// Returns whether the text of a template contains the path of another one.

@@ -7,7 +7,6 @@
 //!
 //! Small records are written as arrays, because every page repeats them. A version of a homework
 //! becomes `[permutation, dead, start, fingerprint]`; the player gives these their names again.
-//! Decks may have copies of earlier players, so a field never changes its name or its position.
 
 use crate::page::player::wire::json::json_array;
 use crate::page::player::wire::picture::WirePicture;
