@@ -20,7 +20,10 @@
 #    `synod-slides` yourself, with your second factor. For each of the six, add this workflow with
 #    the environment `release` as a trusted publisher, and allow `npm publish`.
 # 6. Add the site's URL and the package commands to the README, and remove the notes about
-#    unpublished releases from it, docs/install.md and docs/publishing.md.
+#    unpublished releases from it and docs/install.md, which should then begin with the packages.
+#    Let the workflow in docs/publishing.md run `npm install --global synod-slides@1` instead of
+#    compiling. Name the downloads `synod.vsix` in docs/editors.md, and `synod-studio.zip` in
+#    docs/studio.md.
 name: release
 on:
   push:
