@@ -90,8 +90,8 @@ pub enum Command {
         /// [default: the current folder if its deck has pages from a PDF, otherwise the file name
         /// without its extension]
         dir: Option<PathBuf>,
-        /// The part of each page of a PDF that is the slide; the other half has the speaker's notes.
-        /// Needed if the pages are tall or very wide
+        /// The part of each page of a PDF that is the slide; the other half has the speaker's
+        /// notes. Needed if the pages are tall or very wide
         #[arg(long, value_name = "PART", value_parser = slide_part_parser())]
         slide: Option<SlidePart>,
     },

@@ -9,8 +9,8 @@ const BORDER_MIN: usize = 16;
 /// The border of a large image is wider by one pixel for every so many, as it is scaled down more.
 const PIXELS_PER_BORDER_PIXEL: usize = 100;
 
-/// Returns an image without the pixels that are not `visible`, and without the colours of those that
-/// are transparent. Returns `None` if it has no such pixels.
+/// Returns an image without the pixels that are not `visible`, and without the colours of those
+/// that are transparent. Returns `None` if it has no such pixels.
 pub fn blank_hidden_pixels(
     image: &DynamicImage,
     visible: Option<&VisiblePixels>,

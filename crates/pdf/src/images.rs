@@ -4,16 +4,16 @@
 //! takes ten times the space of the JPEG that a photo came from.
 
 use crate::blank::blank_hidden_pixels;
+use crate::data_url::{PNG_PREFIX, decode_data_url};
 use crate::visible_pixels::VisiblePixels;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use image::DynamicImage;
 use image::codecs::jpeg::JpegEncoder;
 use image::codecs::png::{CompressionType, FilterType, PngEncoder};
-use image::{DynamicImage, ImageFormat};
 use sha2::{Digest, Sha256};
 use std::collections::btree_map::{BTreeMap, Entry};
 
-const PNG_PREFIX: &str = "data:image/png;base64,";
 /// Browsers would skip pixels when they scale such an image down, and letters in it would break up.
 const PIXELATED: &str = " style=\"image-rendering: pixelated\"";
 /// The size of an image below which it is not made smaller, in Base64 characters.
@@ -74,12 +74,6 @@ impl ImageRewriter {
             Entry::Vacant(entry) => entry.insert(rewrite(url, visible)?),
         })
     }
-}
-
-/// Decodes an image that the library has embedded.
-pub fn decode_data_url(url: &str) -> Option<DynamicImage> {
-    let bytes = BASE64_STANDARD.decode(url.strip_prefix(PNG_PREFIX)?).ok()?;
-    image::load_from_memory_with_format(&bytes, ImageFormat::Png).ok()
 }
 
 /// Returns the data URL of an image without its hidden pixels, and smaller if it can be.

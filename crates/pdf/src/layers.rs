@@ -3,7 +3,7 @@
 //! The marks of a scan would not do: an image may also be in a mask or in a pattern, and only the
 //! SVG tells which of its elements holds the pixels.
 
-use crate::images::decode_data_url;
+use crate::data_url::decode_data_url;
 use crate::scan::PAGE_STEPS_MAX;
 use crate::spans::{Outline, find_tolerance};
 use hayro_svg::hayro_interpret::FillRule;
@@ -122,7 +122,7 @@ impl<'s> Layer<'s> {
     }
 }
 
-/// Walks the elements. Each gets a layer with what it inherits. `None` means that there are too many.
+/// Walks the elements. Each gets a layer with what it inherits. Returns `None` for too many.
 #[derive(Default)]
 struct Reader<'s> {
     definitions: BTreeMap<&'s str, Node<'s, 's>>,

@@ -24,6 +24,7 @@
 
 mod blank;
 mod comments;
+mod data_url;
 mod erase;
 mod hairlines;
 mod hidden;
@@ -218,8 +219,8 @@ pub fn convert_or_ask(bytes: Vec<u8>, part: &str) -> Result<Reply, Error> {
 ///
 /// # Errors
 ///
-/// If the file is not a complete PDF that opens without a password, if it exceeds a limit, or if its
-/// pages may have notes and there is no `part`.
+/// If the file is not a complete PDF that opens without a password, if it exceeds a limit, or if
+/// its pages may have notes and there is no `part`.
 pub fn convert(bytes: Vec<u8>, part: Option<SlidePart>) -> Result<Document, Error> {
     if bytes.len() > FILE_BYTES_MAX {
         return Err(Error::TooLarge);

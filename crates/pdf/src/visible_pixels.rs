@@ -157,7 +157,10 @@ impl ScanLine {
         effects: &[Rc<Effect<'_>>],
         strength: Strength,
     ) -> Spans {
-        let is_too_faint = |effect: &Rc<Effect<'_>>| matches!(**effect, Effect::Opacity(opacity) if !strength.is_reached_by(opacity));
+        let is_too_faint = |effect: &Rc<Effect<'_>>| match **effect {
+            Effect::Opacity(opacity) => !strength.is_reached_by(opacity),
+            _ => false,
+        };
         if spans.0.is_empty() || effects.iter().any(is_too_faint) {
             return Spans::default();
         }

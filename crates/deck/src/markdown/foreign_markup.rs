@@ -1,7 +1,7 @@
 //! Reports the markup of other slide tools, and removes their speaker notes.
 //!
 //! Only a block that is explicitly hidden is removed. Any other sign of notes or comments, such as
-//! a line `???`, could also be meant for readers. That is an error, because a leak cannot be undone.
+//! a line `???`, could also be meant for readers. That is an error: a leak cannot be undone.
 
 use crate::markdown::code_blocks::CodeFenceTracker;
 use crate::markdown::filler::{LETTER, SPACE};

@@ -25,8 +25,9 @@ const FONT_WORDS: &str = "font fonts fontawesome fontsource fontshare webfont we
     rsms icons academicons katex mathjax";
 
 /// Stands in for Bootstrap, which the tables from R and Python load from the web.
-const BOOTSTRAP_RULES: &str = ".d-none, .d-sm-none, .d-md-none, .d-lg-none, .d-xl-none, .invisible, \
-    .hidden, .hide, .visually-hidden, .sr-only, .text-hide, .collapse, .modal { display: none } \
+const BOOTSTRAP_RULES: &str = ".d-none, .d-sm-none, .d-md-none, .d-lg-none, .d-xl-none, \
+    .invisible, .hidden, .hide, .visually-hidden, .sr-only, .text-hide, .collapse, .modal \
+    { display: none } \
     .collapse.show, .collapse.in { display: block }";
 
 /// Reads the style sheets of a deck.
