@@ -36,8 +36,8 @@ pub fn build_and_write_deck(options: &Options, mut extras: BuildOptions) -> Resu
     render::previews::add_link_preview_images(options, &mut site, true)?;
 
     let changes = write_site(options, &site)?;
-    report_omitted_notes(options, site.omits_notes(), NOTES_HINT)?;
-    print_build_summary(options, &site, &changes, started.elapsed())
+    print_build_summary(options, &site, &changes, started.elapsed())?;
+    report_omitted_notes(options, site.omits_notes(), NOTES_HINT)
 }
 
 /// Says that the speaker notes are left out if they are, with a `hint` on how to get them.
