@@ -4,6 +4,7 @@ use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
 use crate::cli::fs::missing_scenes::warn_about_missing_scenes;
 use crate::cli::fs::output::{OutputChanges, OutputKind, StagedOutput};
+use crate::cli::fs::withdrawn::{list_lessons_of_site, refuse_leftovers};
 use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{
     eprint_escaped, print_diagnostics, print_note, print_unless_quiet, print_warning,
@@ -54,12 +55,18 @@ pub fn report_omitted_notes(
 
 /// Writes the pages of a deck to its output folder, and warns about those that somebody has edited.
 pub fn write_site(options: &Options, site: &Site) -> Result<OutputChanges, Failure> {
-    // Without its front page, the lessons of an earlier site would stay public unnoticed.
-    let lessons = fs::withdrawn::list_lessons_of_site(&options.out);
-    fs::withdrawn::refuse_leftovers(lessons.iter().map(|name| options.out.join(name)))?;
-
     let mut output = stage_site_files(options, site)?;
     output.set_table(options.table_name());
+    // Without its front page, the lessons of an earlier site would stay public unnoticed.
+    let mut lessons = Vec::new();
+    for name in list_lessons_of_site(&options.out) {
+        lessons.push(WithdrawnLesson::stage(options, name)?);
+    }
+    let outputs = lessons.iter().map(|lesson| &lesson.output).chain([&output]);
+    refuse_leftovers(outputs.flat_map(StagedOutput::leftovers))?;
+    for lesson in lessons {
+        print_unless_quiet(options, &lesson.remove()?)?;
+    }
     let changes = commit_staged_output(options, output)?;
 
     if let Some(other) = changes
@@ -75,6 +82,39 @@ pub fn write_site(options: &Options, site: &Site) -> Result<OutputChanges, Failu
         print_note(options, &note);
     }
     Ok(changes)
+}
+
+/// The folder of a lesson that a site no longer has, ready to be emptied.
+pub struct WithdrawnLesson {
+    name: String,
+    options: Options,
+    pub output: StagedOutput,
+}
+
+impl WithdrawnLesson {
+    /// Prepares the folder `name` in the output folder of a site.
+    pub fn stage(site: &Options, name: String) -> Result<WithdrawnLesson, Failure> {
+        let mut options = site.clone();
+        options.out.push(&name);
+        let output = stage_site_files(&options, &Site::default())?;
+        Ok(WithdrawnLesson {
+            name,
+            options,
+            output,
+        })
+    }
+
+    /// Removes its files, and returns the lines that say so.
+    pub fn remove(self) -> Result<String, Failure> {
+        let changes = commit_staged_output(&self.options, self.output)?;
+        fs::output::remove_manifest_and_empty_folder(&self.options.out)?;
+        let list = format_changed_files(&self.options, &changes);
+        let files = format_count_with_noun(changes.removed.len(), "file");
+        Ok(format!(
+            "{list}{}: no longer in the site, {files} removed\n",
+            self.name
+        ))
+    }
 }
 
 /// Writes drafts of the pages of a deck, and of its translations, which have a folder each.

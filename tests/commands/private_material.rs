@@ -244,10 +244,14 @@ fn watch_shows_notes_to_the_presenter_and_writes_them_only_on_request() {
 }
 
 #[test]
-fn a_deck_does_not_replace_a_site_and_leave_its_lessons() {
+fn a_deck_that_replaces_a_site_removes_its_lessons() {
     let folder = create_project(&[("content/slides.tsv", TALK)]);
     run(folder.path(), "site lecture=content --notes", 0);
-    assert!(run(folder.path(), "build", 3).contains("lecture`"));
+    assert!(run(folder.path(), "build", 0).contains("lecture: no longer in the site"));
+    assert_eq!(
+        files_with(&read_all(&folder.path().join("dist")), "SECRET"),
+        [""; 0]
+    );
 }
 
 #[test]

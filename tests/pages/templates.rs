@@ -93,7 +93,7 @@ fn a_file_that_replaces_nothing_is_reported_unless_a_template_uses_it() {
 
 /// Builds a cover and a slide that is named after its scene, with all other pages.
 fn build_with_template(path: &str, text: &str) -> Site {
-    let table = b"title\tsubtitle\tscene\n\t\t\nLock\tB\tlock\n";
+    let table = b"title\tsubtitle\tscene\n\tA cover\t\nLock\tB\tlock\n";
     let mut deck = make_inputs(table, "[scene.lock]\ncast = { client = 1 }\n");
     deck.templates.files.insert(path.into(), text.into());
     deck.extras.single = true;
@@ -106,9 +106,7 @@ fn a_file_replaces_only_the_one_of_its_name() {
     assert!(page_html(&site, "lock.html").contains("Mine"));
 
     let site = build_with_template("style/slide.css", "h1 { color: red }");
-    let cover = include_str!("../../web/bundles/css/style/cover.css");
-    let (first_selector, _) = cover.split_once('{').expect("it has a rule");
-    assert!(page_html(&site, "index.html").contains(first_selector));
+    assert!(page_html(&site, "index.html").contains(".cover .under{"));
 }
 
 #[test]

@@ -3,8 +3,9 @@
 
 use crate::cli::arguments::{DeckFolder, Options, SiteOptions};
 use crate::cli::build::{
-    NOTES_HINT, build_and_report, commit_staged_output, describe_baking, format_changed_files,
-    print_if_build_failed, read_build_inputs, report_omitted_notes, stage_site_files,
+    NOTES_HINT, WithdrawnLesson, build_and_report, commit_staged_output, describe_baking,
+    format_changed_files, print_if_build_failed, read_build_inputs, report_omitted_notes,
+    stage_site_files,
 };
 use crate::cli::commands::source_archive::pack_public_source;
 use crate::cli::failure::Failure;
@@ -58,8 +59,7 @@ struct BuiltSite {
 struct StagedSite {
     front: StagedOutput,
     decks: Vec<StagedOutput>,
-    /// The lessons to remove: the name of each, with the options for its folder.
-    withdrawn: Vec<(String, Options, StagedOutput)>,
+    withdrawn: Vec<WithdrawnLesson>,
 }
 
 /// Builds the course in memory, with the files of each lesson below its name. Also returns whether
@@ -191,12 +191,8 @@ pub fn build_multi_deck_site(options: &Options, site: &SiteOptions) -> Result<()
     // The front page comes last, so that it never links to a deck that is not there yet.
     let changes = commit_staged_output(options, staged.front)?;
     text.push_str(&format_changed_files(options, &changes));
-    for (name, lesson_options, staged) in staged.withdrawn {
-        let changes = commit_staged_output(&lesson_options, staged)?;
-        output::remove_manifest_and_empty_folder(&lesson_options.out)?;
-        text.push_str(&format_changed_files(&lesson_options, &changes));
-        let files = format_count_with_noun(changes.removed.len(), "file");
-        text.push_str(&format!("{name}: no longer in the site, {files} removed\n"));
+    for lesson in staged.withdrawn {
+        text.push_str(&lesson.remove()?);
     }
 
     report_omitted_notes(options, sites.iter().any(Site::omits_notes), NOTES_HINT)?;
@@ -231,12 +227,11 @@ fn stage_site(
     let strays = find_stray_lessons(&options.out, &current);
     let mut withdrawn = Vec::new();
     for name in strays.withdrawn {
-        let mut options = options.clone();
-        options.out.push(&name);
-        let mut staged = stage_site_files(&options, &Site::default())?;
+        let mut lesson = WithdrawnLesson::stage(options, name.clone())?;
         // Some of its pages may become redirects.
-        staged.spare_files(|page| front.files.contains_key(&format!("{name}/{page}")));
-        withdrawn.push((name, options, staged));
+        let is_redirect = |page: &str| front.files.contains_key(&format!("{name}/{page}"));
+        lesson.output.spare_files(is_redirect);
+        withdrawn.push(lesson);
     }
 
     let mut staged = Vec::new();
@@ -247,7 +242,7 @@ fn stage_site(
         staged.push(lesson);
     }
 
-    let outputs = withdrawn.iter().map(|(_, _, staged)| staged);
+    let outputs = withdrawn.iter().map(|lesson| &lesson.output);
     let outputs = outputs.chain(&staged).chain([&staged_front]);
     let unknown = strays.unknown.iter().map(|name| options.out.join(name));
     refuse_leftovers(unknown.chain(outputs.flat_map(StagedOutput::leftovers)))?;
