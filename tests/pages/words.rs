@@ -205,6 +205,14 @@ fn every_mistake_in_words_has_a_place_and_a_remedy() {
     }
 }
 
+#[test]
+fn a_complete_translation_may_have_further_texts() {
+    let own = english_words_toml().replace("\nundo = ", "\nat_rest = \"Basta.\"\nundo = ");
+    assert!(own.contains("Basta."));
+    let (site, messages) = try_build(&deck_in_language("it", Some(&own)));
+    assert!(site.is_some() && messages.is_empty(), "{messages}");
+}
+
 /// A translation may be out of date: a text may have been removed, or its placeholders changed.
 #[test]
 fn a_text_that_pages_cannot_use_is_a_warning() {

@@ -27,7 +27,5 @@ test("every text that a script uses is in words/en.toml", () => {
 test("every text in words/en.toml is used somewhere", () => {
   const everywhere = ["web", "templates", "src", "crates"].map(textOf).join("\n");
   const said = new Set(everywhere.match(/(?<=")\w+(?=")|(?<=words\.)\w+/g));
-  // A deck's edited copy of an earlier player asks for these.
-  said.add("as_it_began").add("at_rest").add("nothing_changes").add("ends_with").add("value_at");
   assert.deepEqual(Object.keys(globalThis.words).filter((name) => !said.has(name)), []);
 });

@@ -9,8 +9,8 @@
 //! # What always holds
 //!
 //! The English file defines which texts exist and which placeholders each one has. An author's own
-//! translation must keep working with the next version of Synod, so a text that no page uses is
-//! only a warning. If a text is missing, or has placeholders that pages do not fill in, the English
+//! translation must keep working with the next version of Synod, so it may have texts that no
+//! page uses. If a text is missing, or has placeholders that pages do not fill in, the English
 //! one is used. Templates and scripts read the texts as `words`, and Rust looks them up by name.
 //!
 //! Start with [`Words::parse`], which checks a translation. [`Words::format_plural`] handles texts
@@ -359,8 +359,8 @@ fn read_wordings(mut keys: TableReader<'_>) -> SpannedWordings {
     texts
 }
 
-/// Warns about texts that a language lacks, that no page uses, or whose placeholders differ from
-/// English. Removes those that pages cannot use.
+/// Warns about texts that a language lacks, or whose placeholders differ from English. Removes
+/// those that pages cannot use.
 fn check_against_english(
     reader: &Reader,
     texts: &mut SpannedWordings,
@@ -379,8 +379,9 @@ fn check_against_english(
         reader.warning(&reader.span(0..0), message, help);
     }
 
+    // An unused text does no harm, unless it is the misspelling of one that is missing.
     let unused: Vec<(&str, Span)> = texts_missing_from(texts, english_texts).collect();
-    if let Some((first, span)) = unused.first() {
+    if let Some((first, span)) = unused.first().filter(|_| !untranslated.is_empty()) {
         let names: Vec<&str> = unused.iter().map(|(name, _)| *name).collect();
         let help = match suggest::closest_match(first, english_texts.keys().map(String::as_str)) {
             Some(closest) => format!("did you mean `{closest}`? If not, remove it"),
