@@ -427,7 +427,7 @@ test("whatever a reader does, steps stay in order, and a link leads to the same 
       const about = `seed ${seed}, input ${nth}: ${link}`;
 
       const times = run.steps.flatMap(({ start, end }) => [start, end + 0.5]);
-      assert.deepEqual(times, times.toSorted((a, b) => a - b), about);
+      assert.deepEqual(times, [...times].sort((a, b) => a - b), about);
       assert.ok(run.steps.every(({ beat, sentences }) => beat || sentences[0].words), about);
       if (run.isMoving || run.now % 1) continue;
 

@@ -1,6 +1,5 @@
 /** The script of a page with an exercise. */
 import "../shared/older.js";
-import { find } from "../shared/make.js";
 import { pressKept } from "../reader/keys.js";
 import { start } from "../reader/start.js";
 import { startSummary } from "../reader/summary.js";
@@ -10,7 +9,6 @@ import { Exercise } from "./exercise.js";
 addEventListener("DOMContentLoaded", () => {
   start();
   startTabs(() => {}, startSummary);
-  // A deck's own page template may have no place for it.
-  if (find(".exercise")) new Exercise();
+  new Exercise();
   pressKept();
 });

@@ -94,7 +94,7 @@ function aim(scene, moment, click, earlier) {
 function isSelected(scene, { from, to, name, values }, envelope) {
   // Only whole arguments match: `2` selects `2, x`, but not `21`.
   const written = envelope.carries.map((value) => `${chosen(scene, value, "written")}, `).join("");
-  return [from].flat().includes(envelope.from.id) && [to].flat().includes(envelope.to.id) &&
+  return from.includes(envelope.from.id) && to.includes(envelope.to.id) &&
     (name ?? envelope.name) === envelope.name &&
     (!values || withHyphens(written).startsWith(withHyphens(`${values}, `)));
 }

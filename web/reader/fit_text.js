@@ -39,16 +39,9 @@ const NEARLY_ALL = 0.88;
  * @param {typeof fitText} arrange
  */
 export function startArranging(arrange) {
-  const { classList } = document.body;
-  // An author's own template may be older than this way of arranging slides.
-  if (!classList.contains("cover") && !find("svg.stage, main > .algorithm")) {
-    classList.add("plain");
-    classList.remove("pictured", "beside");
-  }
-
   const main = find(".plain main");
   const text = find(".plain .under");
-  // … and so may an author's own style.
+  // A host may have blocked the style.
   if (!main || !text || !numberOf(main, "--normal")) return;
 
   const draw = () => arrange(main, text, () => roomOn(main));

@@ -7,8 +7,7 @@ import { isStaying } from "./stay.js";
 
 /** Shows the slide for paper instead of the one on the screen while the browser prints. */
 export function preparePaper() {
-  // In templates by authors who started from an earlier version, it has no name.
-  const kept = find("#paper, body > template");
+  const kept = find("#paper");
   if (!kept) return;
 
   const paper = make("div", { class: "printed" });

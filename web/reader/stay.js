@@ -48,7 +48,7 @@ export function shouldStay(page) {
   if (document.fullscreenElement) return true;
 
   const areSlides = hereNumber() >= 0 && !page.startsWith("overview.html");
-  // A deck's own style may lack the rules for frames.
+  // A host may have blocked the style, which has the rules for frames.
   const hasStyle = !!getComputedStyle(root).getPropertyValue("--frames");
   // Under `synod watch`, only a page of its own can be edited.
   const isWatched = !!find("script[data-build]");

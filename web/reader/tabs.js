@@ -25,8 +25,8 @@ export const showsRule = () =>
 /** The names of the tabs of this slide. @type {() => string[]} */
 const names = () => findAll("[role=tab]").map((tab) => tab.dataset.do);
 
-/** The tab on which the panel opens. Copies of earlier templates put the values first. */
-const defaultTab = () => names().find((name) => name !== "values") ?? names()[0];
+/** The tab on which the panel opens. */
+const defaultTab = () => names()[0];
 
 /**
  * The name of the visible tab: the one that the reader chose, or the default if this slide does not

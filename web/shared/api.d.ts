@@ -109,13 +109,13 @@ word: string, } | {
  */
 fault: string,
 /**
- * The sender.
+ * The actors that may have sent it.
  */
-from: AnyActor,
+from: Array<number>,
 /**
- * The receiver.
+ * The actors that may receive it.
  */
-to: AnyActor,
+to: Array<number>,
 /**
  * The index of its name, if that matters.
  */
@@ -141,11 +141,6 @@ parameter: string, });
  * Where the scene of a slide comes from.
  */
 export type Animation = { "from": "starter", starter: string, name: string, } | { "from": "protocol", name: string, } | { "from": "algorithm", name: string, } | { "from": "lesson", lesson: string, row: number, } | { "from": "still" } | { "from": "story" } | { "from": "nowhere" };
-
-/**
- * The actors that may be at one end of a message.
- */
-export type AnyActor = number | Array<number>;
 
 /**
  * A request to change the list of slides.

@@ -28,8 +28,4 @@ add(Array.prototype, {
   toReversed() {
     return [...this].reverse();
   },
-  // Copies of earlier players use it.
-  toSorted(compare) {
-    return [...this].sort(compare);
-  },
 });

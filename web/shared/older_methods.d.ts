@@ -4,5 +4,4 @@ interface Array<T> {
   findLast(is: (item: T, index: number, list: T[]) => unknown): T | undefined;
   findLastIndex(is: (item: T, index: number, list: T[]) => unknown): number;
   toReversed(): T[];
-  toSorted(compare?: (one: T, other: T) => number): T[];
 }

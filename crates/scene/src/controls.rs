@@ -72,10 +72,10 @@ pub enum Aim {
     Message {
         /// The name of the fault, or `deliver`.
         fault: &'static str,
-        /// The sender.
-        from: AnyActor,
-        /// The receiver.
-        to: AnyActor,
+        /// The actors that may have sent it.
+        from: Vec<u8>,
+        /// The actors that may receive it.
+        to: Vec<u8>,
         /// The index of its name, if that matters.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[ts(optional)]
@@ -94,25 +94,6 @@ pub enum Aim {
         /// The parameter as written.
         parameter: String,
     },
-}
-
-/// The actors that may be at one end of a message.
-#[derive(Clone, Debug, serde::Serialize, ts_rs::TS)]
-#[serde(untagged)]
-pub enum AnyActor {
-    /// This one. A deck's own copy of an older player knows no other form.
-    Only(u8),
-    /// Any of these.
-    OneOf(Vec<u8>),
-}
-
-impl From<&[ActorId]> for AnyActor {
-    fn from(actors: &[ActorId]) -> AnyActor {
-        match actors {
-            [only] => AnyActor::Only(only.0),
-            _ => AnyActor::OneOf(actors.iter().map(|actor| actor.0).collect()),
-        }
-    }
 }
 
 impl Controls {

@@ -2,7 +2,7 @@
  * Starts the script of a scene's diagram, and hands it the tools that types.js describes.
  *
  * A diagram is drawn from expressions that its author has written, so it gets the evaluator, unlike
- * the rest of the picture. Decks may have their own copies of these scripts, so no tool may change.
+ * the rest of the picture.
  *
  * @import { Scene, World } from "../types.js"
  * @import { DiagramFrame, StartDiagram } from "./types.js"

@@ -27,7 +27,7 @@ export class Panels {
   constructor(context) {
     const { scene, run, parts, redraw } = context;
     this.#context = context;
-    // A deck's own templates may be older than the rule view.
+    // A scripted scene has no rules.
     this.#rule = find("#rules") ? new RuleView(scene, run, redraw) : undefined;
     this.#events = new EventPanels(scene, run, redraw);
     this.#drawListing = listingOf(scene);

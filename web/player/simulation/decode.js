@@ -1,10 +1,9 @@
 /**
  * Turns the JSON in a page into named values.
  *
- * The build writes most records as arrays, to keep pages small. That format cannot change, because
- * a deck may contain its own copy of an older player. This module knows what each position means,
- * so that the rest of the player does not have to. For example, this story has one click, one
- * message and one beat (a sentence, with all that happens while it is shown):
+ * The build writes most records as arrays, to keep pages small. This module knows what each
+ * position means, so that the rest of the player does not have to. For example, this story has one
+ * click, one message and one beat (a sentence, with all that happens while it is shown):
  *
  *     [[[400, "act", 0]], [[0, 1, 0, 1100]], [[2000, [1], []]], true]
  *
@@ -20,9 +19,8 @@
  * build has written the page and the data.
  *
  * Expressions and the settings of a diagram keep the form that they have in the page. The script of
- * a diagram gets both from the player and hands expressions back to it, and a deck can replace
- * either script with an older one. Each diagram therefore reads its own settings, and evaluate.js
- * and syntax.js name the parts of expressions.
+ * a diagram gets both from the player and hands expressions back to it. Each diagram reads its own
+ * settings, and evaluate.js and syntax.js name the parts of expressions.
  *
  * The arrays are declared in ../../shared/api.d.ts, which is generated from Rust.
  * Read on in scene.js, which adds the actors and their first state to the result.

@@ -61,10 +61,6 @@ pub(crate) fn shift_left(corners: &[Point], distance: i32) -> Vec<Point> {
 }
 
 /// Formats the curve of some corners as SVG path data.
-///
-/// Copies of earlier players read the corners from it: the first point, the control points, and the
-/// end of the last line. They also turn it around by reversing its points, so it begins with a line
-/// as well.
 pub(crate) fn curve_path_data(corners: &[Point]) -> String {
     let first = corners[0];
     let last = corners[corners.len() - 1];

@@ -7,8 +7,8 @@ use crate::geometry::{Point, point};
 use scene::DisplayRegister;
 use svg::node::element::{Circle, Group, Path, Text};
 
-/// Shows the mark unless the player says that the value is empty. This is a part of the page,
-/// because a deck may have its own copies of the style sheets.
+/// Shows the mark unless the player says that the value is empty. Few pictures have one, so this
+/// is in no style sheet.
 pub(crate) const CSS: &str = ".check-mark>g{opacity:1;fill:var(--learner);stroke:var(--surface)}\
                        .check-mark.nothing>g{opacity:0}";
 

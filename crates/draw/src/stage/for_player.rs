@@ -33,9 +33,6 @@ const NOTE_HEIGHT_PERCENT: Percent = Percent(120);
 pub struct PictureData {
     /// Its layouts, by the class of their parts: `wide`, `beside` and `tall`.
     pub layouts: BTreeMap<&'static str, PlayerLayout>,
-    /// Always empty. Copies of earlier players look up the shapes of their tokens here.
-    #[ts(skip)]
-    pub tokens: BTreeMap<String, String>,
     /// The sets whose progress is shown at their owners.
     pub tallies: Vec<TallyData>,
     /// The ids of the actors that take part in each sentence of the story.
@@ -158,7 +155,6 @@ impl PictureData {
 
         PictureData {
             layouts,
-            tokens: BTreeMap::new(),
             tallies: tallies
                 .map(|tally| describe_tally(picture, tally))
                 .collect(),

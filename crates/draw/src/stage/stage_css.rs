@@ -48,14 +48,7 @@ pub(crate) fn picture_size_css(layout: &Layout, footer: i32) -> String {
     let width = layout.size().width;
     let height = layout.size().height + footer;
     let least = min_legible_size(layout, footer).height;
-    // Copies of earlier players and style sheets read the font size of labels from `--name`, and
-    // the share of the notes from `--with-notes`.
-    let label = layout.font().label_font_size();
-    format!(
-        ".stage{{--ratio:{width}/{height};--least:{least}px;--with-notes:{height}/{}}}\
-         .world{{--name:{label}px}}",
-        layout.size().height
-    )
+    format!(".stage{{--ratio:{width}/{height};--least:{least}px}}")
 }
 
 /// Returns the CSS rule with the empty part at the top of a picture, as a share of its height. A

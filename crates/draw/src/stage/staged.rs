@@ -200,7 +200,7 @@ fn copy_opening_layer(picture: &Picture, layer: Layer, group: &Group) -> Option<
         Layer::Messages if !picture.plays() => Some(wrapped()),
         // The script of an exercise removes these before it plays a run.
         Layer::Messages if picture.is_exercise() => Some(wrapped().set("data-given", "")),
-        // Copies of earlier players would leave them in place.
+        // The player draws the messages of a run itself.
         Layer::Messages => None,
         // The player removes these, and paints its frames.
         _ => Some(wrapped().set("class", "opening")),

@@ -186,8 +186,8 @@ impl ButtonResolver<'_> {
         }
         let aim = |MessageFilter { from, to, pattern }: &MessageFilter| Aim::Message {
             fault,
-            from: from[..].into(),
-            to: to[..].into(),
+            from: from.iter().map(|actor| actor.0).collect(),
+            to: to.iter().map(|actor| actor.0).collect(),
             name: pattern.as_ref().map(|it| it.name.0),
             values: (pattern.clone().map(|it| it.arguments)).filter(|it| !it.is_empty()),
         };
