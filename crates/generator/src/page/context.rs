@@ -13,6 +13,13 @@ use std::collections::BTreeMap;
 use table::toml_reader::Spanned;
 use tera::Value;
 
+/// Returns the value of a `class` attribute, with those of the classes that apply.
+pub(crate) fn join_classes(classes: &[(&str, bool)]) -> String {
+    let applying = classes.iter().filter(|(_, applies)| *applies);
+    let names: Vec<&str> = applying.map(|(name, _)| *name).collect();
+    names.join(" ")
+}
+
 /// The data that every page needs.
 #[derive(Debug, Serialize)]
 pub(crate) struct PageHead<'a> {
@@ -259,12 +266,10 @@ pub(crate) struct Sheet<'a> {
     pub answers: Vec<AnswerContext>,
     /// Whether it is the first slide and has no title.
     pub cover: bool,
-    /// Whether it has no scene, and is not the cover.
-    pub plain: bool,
-    /// Whether it opens the deck or a part of it: a headline with at most a few words.
-    pub opens: bool,
-    /// Whether it opens the deck with nothing but words, with or without a title of its own.
-    pub text_cover: bool,
+    /// The classes of its `<section>`, which choose its layout.
+    pub class: String,
+    /// Whether it has a question or answers, or is a flash card, so that the solutions list it.
+    pub is_quiz: bool,
     /// Whether it is a flash card.
     pub is_card: bool,
     /// Sanitized HTML, or empty.
@@ -273,8 +278,6 @@ pub(crate) struct Sheet<'a> {
     pub length: usize,
     /// The picture as SVG, if there is one.
     pub picture: Option<String>,
-    /// Whether the picture is an image that fills the slide.
-    pub filled: bool,
     /// A description of the picture in words.
     pub described: String,
     /// The speaker's notes as plain text; empty if the deck is built without them.
@@ -410,16 +413,15 @@ pub(crate) struct DeckContext {
     pub logo: bool,
     /// Whether its stories are turned off. Then a caption stays while its picture plays.
     pub keeps_captions: bool,
-    /// Whether there is a front page that lists this deck among others.
-    pub above: bool,
-    /// The URL of that page, or empty. A translation has one, too.
+    /// The URL of the front page that lists this deck, or empty. A translation has one, too.
     pub front: String,
-    /// Whether its pages say so if their script has not started. A deck's own script gives no sign.
-    pub reports_blocked_code: bool,
     /// The file name of the page to read.
     pub read: String,
     /// The URL of the search.
     pub search: String,
+    /// Whether that is the search of a site, so that the deck needs no page for it.
+    #[serde(skip)]
+    pub shares_search: bool,
     /// The URL that opens a copy of the deck in the studio once a page name is appended, or empty.
     pub studio: String,
     /// The other languages in which the deck is available.
@@ -485,17 +487,14 @@ pub(crate) struct SlideContext<'a> {
     /// The length class of the caption, from 1 (short) to 4 (long).
     #[serde(rename = "length")]
     pub caption_length_class: usize,
-    /// Whether there is no drawn picture, so that text and images share the space.
-    pub plain: bool,
-    /// Whether it opens the deck or a part of it: a headline with at most a few words.
-    pub opens: bool,
-    /// Whether it opens the deck with nothing but words, with or without a title of its own.
-    pub text_cover: bool,
-    /// Whether `stage` is an image that fills the slide.
-    #[serde(rename = "filled")]
-    pub has_backdrop: bool,
-    /// Always false. Templates from earlier versions read it to put the text beside the headline.
-    pub beside: bool,
+    /// The classes of `<body>`, which choose the layout.
+    pub class: String,
+    /// Whether a story or a challenge leads from its question to its headline.
+    pub asks: bool,
+    /// Whether it has the panel *Explore*.
+    pub has_panel: bool,
+    /// Whether the reader's progress follows its text, unless a summary shows that.
+    pub progress_under_text: bool,
     /// The text columns that templates get under their own name, such as `more`: sanitized HTML,
     /// or empty.
     #[serde(flatten)]
@@ -560,10 +559,8 @@ pub(crate) struct PlayContext {
     pub controls: BTreeMap<&'static str, Vec<String>>,
     /// Whether a table of values is open beside the picture.
     pub values: bool,
-    /// Whether the slide opens with that table.
-    pub opens_values: bool,
-    /// Whether the slide opens with the rule view.
-    pub opens_rule: bool,
+    /// The view with which the slide opens, if any: `rule` or `values`.
+    pub opens: Option<&'static str>,
     /// Whether readers decide which message arrives next.
     pub network: bool,
     /// Whether its story is a run that `find` has found.

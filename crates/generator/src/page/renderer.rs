@@ -86,14 +86,13 @@ impl<'a> PageRenderer<'a> {
             footer: deck.footer.html.clone(),
             logo: !deck.logo.is_empty(),
             keeps_captions: !settings.has_stories,
-            above: series.is_some(),
             front: series.map_or(String::new(), |_| "../index.html".to_string()),
-            reports_blocked_code: !templates.scripts.has_custom(),
             read: unused_page_name(deck, "read"),
             search: match series {
                 Some(_) => format!("../{SITE_SEARCH_PAGE}"),
                 None => unused_page_name(deck, "search"),
             },
+            shares_search: series.is_some(),
             first: deck.slides.first().map_or(0, |slide| slide.number),
             studio: match series {
                 Some(series) if settings.is_editable => series.studio.clone(),

@@ -248,7 +248,7 @@ fn render_auxiliary_pages(
         ),
     ];
     // The decks of a site share one search.
-    if !pages.deck_context.above {
+    if !pages.deck_context.shares_search {
         let search = pages.render_search_page(diagnostics)?;
         others.push((pages.deck_context.search.clone(), search));
     }

@@ -141,13 +141,12 @@ fn resolve_prerequisites<'a>(
 }
 
 /// Returns the context of a page that belongs to a site, and to none of its decks.
-fn build_site_context(templates: &Templates, title: &str, language: &str) -> Value {
+fn build_site_context(title: &str, language: &str) -> Value {
     Value::from_serializable(&DeckContext {
         title: title.to_string(),
         language: language.to_string(),
         direction: TextDirection::for_language(language),
         search: SITE_SEARCH_PAGE.to_string(),
-        reports_blocked_code: !templates.scripts.has_custom(),
         ..DeckContext::default()
     })
 }
@@ -162,7 +161,7 @@ pub(crate) fn render_redirect(
     diagnostics: &mut Diagnostics,
 ) -> Option<Contents> {
     let head = PageHead {
-        deck: &build_site_context(templates, &card.title, &card.language),
+        deck: &build_site_context(&card.title, &card.language),
         title: card.title.clone(),
         policy: POLICY_PLACEHOLDER,
         style: "".into(),
@@ -193,7 +192,7 @@ pub(crate) fn render_site_search(
     });
     let decks: Vec<SearchedDeck<'_>> = decks.collect();
 
-    let site = build_site_context(templates, title, language);
+    let site = build_site_context(title, language);
     let page = render_search_page(templates, title, &site, &decks, diagnostics)?;
     Some(page.html)
 }
@@ -230,7 +229,7 @@ pub(crate) fn render_front_page(
         });
     let context = FrontPage {
         head: PageHead {
-            deck: &build_site_context(templates, title, language),
+            deck: &build_site_context(title, language),
             title: title.to_string(),
             policy: POLICY_PLACEHOLDER,
             style: templates.styles.finish(&style),

@@ -5,7 +5,7 @@
 //! choose slides only, several per sheet, or with notes; CSS does the rest.
 
 use crate::page::context::{
-    DiagramPart, PrintPage, PrintedFrame, PrintedScene, PrintedStory, Sheet,
+    DiagramPart, PrintPage, PrintedFrame, PrintedScene, PrintedStory, Sheet, join_classes,
 };
 use crate::page::csp::{FinishedPage, insert_csp};
 use crate::page::documents::repeated_elements::replace_with_references;
@@ -203,22 +203,31 @@ impl PageRenderer<'_> {
             play,
             exercise,
         } = printed.unwrap_or_default();
+        let headings = self.build_heading_context(index, scene);
+        let answers = build_answer_contexts(slide, scene);
+        let is_cover = self.is_cover(index);
+        let is_filled = text::find_backdrop(slide, scene).is_some();
 
         Sheet {
             page: &slide.page,
             state: slide.number,
-            headings: self.build_heading_context(index, scene),
-            answers: build_answer_contexts(slide, scene),
-            cover: self.is_cover(index),
-            plain: scene.is_none() && !self.is_cover(index),
-            opens: self.is_opening(index, scene),
-            text_cover: self.is_text_cover(index, scene),
+            is_quiz: !headings.question.is_empty() || !answers.is_empty() || slide.is_card,
+            headings,
+            answers,
+            cover: is_cover,
+            class: join_classes(&[
+                ("sheet", true),
+                ("cover", is_cover),
+                ("plain", scene.is_none() && !is_cover),
+                ("text-cover", self.is_text_cover(index, scene)),
+                ("filled", is_filled),
+                ("opening", !is_filled && self.is_opening(index, scene)),
+            ]),
             is_card: slide.is_card,
             caption: caption.into_owned()
                 + &scene.and_then(write_asking_sentence).unwrap_or_default(),
             length: word_count_class(&slide.caption.text),
             picture: picture.or(images),
-            filled: text::find_backdrop(slide, scene).is_some(),
             described,
             notes: String::new(),
             notes_html: String::new(),

@@ -80,6 +80,16 @@ pub(crate) struct ReadingSection<'a> {
     pub interactive: bool,
     /// Its *More* text as sanitized HTML, or empty.
     pub more: String,
+    /// Whether `more` ends its text. That of the cover, or of an algorithm, stands elsewhere.
+    pub more_in_text: bool,
+    /// Whether its headline comes last, as the answer to its question.
+    pub asks: bool,
+    /// Whether it begins with its headline.
+    pub heading_first: bool,
+    /// Whether the table of contents lists it.
+    pub in_contents: bool,
+    /// Whether it ends with its number, as a link to its own page.
+    pub shows_number: bool,
 }
 
 /// What a section shows of its scene. The fields are those of [`ReadingSection`].
@@ -177,15 +187,7 @@ impl PageRenderer<'_> {
 
         let play = scene.and_then(Scene::play);
         let adapt = |html: &str| self.adapt_to_page(html, &slide.page, play.is_some());
-        let mut sentences = Vec::new();
-        if let Some(scene) = scene
-            && let Some(play) = play
-        {
-            for beat_index in 0..play.story().beats.len() {
-                let sentence = sentence_html_with_unsaid_verdict(scene, play, beat_index);
-                sentences.push(adapt(&sentence));
-            }
-        }
+        let sentences = scene.map(list_sentences).unwrap_or_default();
 
         let answers = build_answer_contexts(slide, scene);
         let right_answers = answers.into_iter().filter(|answer| answer.right);
@@ -193,18 +195,26 @@ impl PageRenderer<'_> {
         let is_interactive = play.is_some_and(|play| {
             play.story().beats.is_empty() || !play.controls().buttons.is_empty()
         });
+        let headings = self.build_heading_context(index, scene);
+        let asks = !headings.question.is_empty() && (!sentences.is_empty() || is_interactive);
+        let more = adapt(&slide.more.html);
 
         ReadingSection {
             page: &slide.page,
             state: slide.number,
-            headings: self.build_heading_context(index, scene),
+            more_in_text: !more.is_empty() && figure.algorithm.is_empty() && !is_cover,
+            asks,
+            heading_first: !is_cover && !asks,
+            in_contents: !is_cover && !headings.untitled,
+            shows_number: !is_cover && !is_interactive,
+            headings,
             cover: is_cover,
             caption: adapt(&caption) + &images.unwrap_or_default(),
             picture: figure.picture,
             tall_picture: figure.tall_picture,
             described: figure.described,
             algorithm: figure.algorithm,
-            told: sentences,
+            told: sentences.iter().map(|html| adapt(html)).collect(),
             n_before_question: scene
                 .and_then(|scene| scene.picture.options().ask)
                 .unwrap_or(0),
@@ -213,7 +223,7 @@ impl PageRenderer<'_> {
             ask: first_variant.map_or("", |variant| &variant.ask),
             goal: play.and_then(build_goal_table),
             interactive: is_interactive,
-            more: adapt(&slide.more.html),
+            more,
         }
     }
 
@@ -239,6 +249,16 @@ impl PageRenderer<'_> {
             algorithm: String::new(),
         }
     }
+}
+
+/// Returns the sentences of a scene's story as HTML.
+fn list_sentences(scene: &Scene) -> Vec<String> {
+    let Some(play) = scene.play() else {
+        return Vec::new();
+    };
+    (0..play.story().beats.len())
+        .map(|beat_index| sentence_html_with_unsaid_verdict(scene, play, beat_index))
+        .collect()
 }
 
 /// Removes each `<small>` element, with the line break before it.

@@ -64,11 +64,10 @@ pub(super) fn build_play_context(
             .iter()
             .map(|algorithm| AlgorithmFigure::offered_by(play, algorithm).render_whole(looks))
             .collect(),
-        opens_rule: play.controls().opens_rule,
+        opens: opening_view(play),
         answers,
         controls: control_html_by_key(run),
         values: !play.controls().values.is_empty(),
-        opens_values: play.controls().opens_values,
         network: play.drive().has_manual_delivery(),
         found: play.search().query().is_some() && !play.search().is_dare(),
         message_hint: describe_message_faults(play).unwrap_or_default(),
@@ -85,6 +84,15 @@ pub(super) fn build_play_context(
         seeds: play.timings().len(),
         scene: player.json,
         baked: player.baked,
+    }
+}
+
+/// Returns the name of the view that is open when the slide appears.
+fn opening_view(play: &Play) -> Option<&'static str> {
+    if play.controls().opens_rule {
+        Some("rule")
+    } else {
+        play.controls().opens_values.then_some("values")
     }
 }
 

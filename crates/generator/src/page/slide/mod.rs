@@ -11,8 +11,8 @@
 //!   baked has its scene as JSON and parts of the simulating player instead (`script`);
 //! - its own print version, and links to slides 14 and 16.
 //!
-//! This module collects these into the variables of `templates/page.html`. A deck may have its own
-//! copy of that template, so the variables keep their names; `SlideContext` explains each.
+//! This module collects these into the variables of `templates/page.html`. `SlideContext` explains
+//! each.
 //!
 //! The finished page gets a content security policy that allows only its own scripts and styles,
 //! by their hashes. So nothing that slips through in an author's text can run.
@@ -36,7 +36,7 @@ pub(crate) mod text;
 pub(crate) mod text_box;
 
 use crate::page::context::{
-    CastVariant, PageHead, PlayContext, RedirectPage, SlideContext, SlidePageContext,
+    CastVariant, PageHead, PlayContext, RedirectPage, SlideContext, SlidePageContext, join_classes,
 };
 use crate::page::csp::{FinishedPage, insert_csp, insert_csp_allowing_frames};
 use crate::page::renderer::PageRenderer;
@@ -221,6 +221,8 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
         let is_last = index + 1 == slides.len();
         let shows_progress = renderer.shows_progress(index);
         let (caption, images) = caption_and_standalone_images(slide, scene);
+        let stage = content.html.or(images);
+        let play = content.play.as_ref();
 
         // The last slide of a lesson leads to the next lesson, or else back to the course.
         let onward = if is_last {
@@ -246,12 +248,10 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
             caption,
             points: count_text_steps(slide, scene),
             caption_length_class: word_count_class(&slide.caption.text),
-            plain: scene.is_none() && !is_cover,
-            opens: renderer.is_opening(index, scene),
-            text_cover: renderer.is_text_cover(index, scene),
-            has_backdrop: text::find_backdrop(slide, scene).is_some(),
-            // Only copies of earlier templates read this.
-            beside: false,
+            class: self.body_classes(stage.is_some()),
+            asks: play.is_some_and(|play| !play.told.is_empty() || play.dare.is_some()),
+            has_panel: play.is_some() || !slide.more.html.is_empty(),
+            progress_under_text: shows_progress && !is_cover,
             columns: column_html_for_templates(slide),
             prev: self.previous_url(),
             next: self.next_url(),
@@ -259,11 +259,29 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
             onward,
             reset: slide.navigation.reset,
             shows_legend: renderer.shows_legend(index),
-            stage: content.html.or(images),
+            stage,
             described: content.description,
             exercise: content.exercise.map(Box::new),
             play: content.play,
         }
+    }
+
+    /// Returns the classes by which the style sheets choose the layout.
+    fn body_classes(self, has_stage: bool) -> String {
+        let (renderer, index, scene) = (self.renderer, self.index, self.scene);
+        let is_cover = renderer.is_cover(index);
+        // Without a drawn picture, text and images share the space.
+        let is_plain = scene.is_none() && !is_cover;
+        join_classes(&[
+            ("slide", true),
+            ("footed", !renderer.deck.footer.html.is_empty()),
+            ("cover", is_cover),
+            ("text-cover", renderer.is_text_cover(index, scene)),
+            ("filled", text::find_backdrop(self.slide, scene).is_some()),
+            ("plain", is_plain),
+            ("opens", renderer.is_opening(index, scene)),
+            ("pictured", has_stage && !is_plain),
+        ])
     }
 
     /// Returns where Back leads, if the slide has that button: to the slide before, with all its

@@ -90,6 +90,19 @@ fn parse_html(files: &TemplateFiles, diagnostics: &mut Diagnostics) -> Tera {
     tera
 }
 
+/// Returns the HTML templates without their indentation, which pages need not carry. Tera can only
+/// remove it together with the line break. This is not for a deck's own templates, whose errors
+/// need true positions.
+fn unindent_html(files: &TemplateFiles) -> TemplateFiles {
+    let html = files.iter().filter(|(path, _)| path.ends_with(".html"));
+    html.map(|(path, file)| {
+        let lines = file.text.split_inclusive('\n');
+        let text: String = lines.map(|line| line.trim_start_matches(' ')).collect();
+        (path.clone(), Source::new(file.path.clone(), text))
+    })
+    .collect()
+}
+
 impl Templates {
     /// Parses the templates. Adds problems to `diagnostics`.
     pub fn new(
@@ -108,10 +121,12 @@ impl Templates {
             parse_html(files, diagnostics)
         } else {
             BUILT_IN
-                .get_or_init(|| parse_html(files, diagnostics))
+                .get_or_init(|| parse_html(&unindent_html(files), diagnostics))
                 .clone()
         };
         tera.global_context().insert("words", &words.to_json());
+        tera.global_context()
+            .insert("has_own_scripts", &scripts.has_custom());
 
         for (path, file) in files {
             if path.ends_with(".css") && !built_in::is_built_in_template(file) {
