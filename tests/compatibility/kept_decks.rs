@@ -13,10 +13,7 @@ use support::command::{stdout_and_stderr, synod_command};
 use support::deck::{build_or_panic, make_inputs};
 use support::files::read_files_recursively;
 use synod::diagnostic::{Diagnostic, Diagnostics, report};
-use synod::page::course::series::Series;
 use synod::page::templates::built_in;
-use synod::site::animation::render_scene_animation;
-use synod::site::front_page::build_front_page;
 use synod::site::read::templates::merge_with_built_in_templates;
 use synod::site::{self, BuildOptions, Inputs, Site};
 use synod::verify::SearchMode;
@@ -51,20 +48,23 @@ fn load_frozen_deck(folder: &Path) -> Inputs {
     read_files_recursively(&folder.join("content"), "", &mut deck.content.files);
     let checks = deck.content.files.remove(".checks").unwrap_or_default();
     deck.checks = String::from_utf8(checks).expect("it is text");
-    // A deck without templates uses those of `first`, which print every variable as text.
-    let template_folder =
-        [folder, &folder.with_file_name("first")].map(|folder| folder.join("templates"));
-    let template_folder = template_folder
-        .iter()
-        .find(|folder| folder.exists())
-        .expect("the first deck has some");
-    read_files_recursively(template_folder, "", &mut deck.templates.files);
+    let templates = folder.join("templates");
+    if templates.exists() {
+        read_files_recursively(&templates, "", &mut deck.templates.files);
+    }
     deck.extras = BuildOptions {
         single: true,
         notes: true,
         advice: false,
     };
     deck.searches = SearchMode::CachedOnly;
+    deck
+}
+
+/// Returns the deck with a page template that prints the texts and the scene of each slide.
+fn with_probe_template(mut deck: Inputs) -> Inputs {
+    let probe = include_bytes!("probe.html").to_vec();
+    deck.templates.files.insert("page.html".into(), probe);
     deck
 }
 
@@ -110,11 +110,8 @@ fn assert_matches_frozen_file(file: &Path, actual: &str) {
     }
 }
 
-/// Extracts the text between `<pre>` and `</pre>` from a page rendered with a frozen deck's
-/// templates. Strips tags, decodes entities and normalises whitespace.
-fn extract_plain_text(page: &str) -> String {
-    let (_, text) = page.split_once("<pre>").expect("the templates have it");
-    let (text, _) = text.rsplit_once("</pre>").expect("the templates have it");
+/// Strips tags, decodes entities and normalises whitespace.
+fn extract_plain_text(text: &str) -> String {
     let mut plain = String::new();
     for (index, part) in text.split('<').enumerate() {
         let part = if index == 0 {
@@ -144,10 +141,7 @@ fn extract_plain_text(page: &str) -> String {
 }
 
 fn named_page_texts(site: &Site) -> impl Iterator<Item = (&String, String)> {
-    // These are newer than the frozen templates, which therefore do not print them as text.
-    let is_newer = |name: &str| ["read.html", "search.html"].contains(&name);
-    let pages = site.files.iter().filter(move |(name, _)| !is_newer(name));
-    pages.map(|(name, page)| (name, page.text()))
+    site.files.iter().map(|(name, page)| (name, page.text()))
 }
 
 /// Returns every substring that lies between `start` and the next `end`.
@@ -159,7 +153,7 @@ fn substrings_between<'t>(text: &'t str, start: &str, end: &str) -> Vec<&'t str>
 }
 
 /// Keeps only the lines that later versions must not change. They may reword narration that the
-/// author did not write, and split a diagram across sheets differently.
+/// author did not write.
 fn filter_stable_lines(text: &str, scenes_toml: &str) -> String {
     let plain = |text: &str| {
         text.chars()
@@ -171,10 +165,10 @@ fn filter_stable_lines(text: &str, scenes_toml: &str) -> String {
         .map(plain)
         .collect();
     let is_stable = |line: &&str| match line.split_once(" = ") {
-        Some(("told" | "frame" | "only", narration)) => authored
+        Some(("told", narration)) => authored
             .iter()
             .any(|authored| plain(narration).contains(authored)),
-        _ => !line.starts_with("diagram from ") || line.ends_with(" 1"),
+        _ => true,
     };
     text.lines()
         .filter(is_stable)
@@ -182,42 +176,29 @@ fn filter_stable_lines(text: &str, scenes_toml: &str) -> String {
         .collect()
 }
 
-/// Returns the stable text of a deck: all its pages, its last page when another deck follows, and
-/// the front page of a site that contains it.
+/// Returns the stable text of a deck that was built with the probe template: what it says about
+/// itself, its slides in order, and the speaker's notes.
 fn collect_page_text(deck: &Inputs, site: &Site) -> String {
-    let mut all: String = named_page_texts(site)
-        .map(|(name, page)| format!("== {name}\n{}", extract_plain_text(&page)))
-        .collect();
-    let next = Some(("other".to_string(), "Another deck".to_string()));
-    let in_series = build_or_panic(&Inputs {
-        series: Some(Series {
-            nth: 0,
-            next,
-            ..Series::default()
-        }),
-        ..deck.clone()
+    let card = &site.card;
+    let (title, description, language) = (&card.title, &card.description, &card.language);
+    let mut all = format!("deck = {title}; {description}; {language}\n");
+    let talk = site.files["present.html"].text();
+    for author in substrings_between(&talk, "<meta name=\"author\" content=\"", "\"") {
+        all += &extract_plain_text(&format!("author = {author}"));
+    }
+    all.extend(card.learn.iter().map(|point| format!("learn = {point}\n")));
+
+    let slides = named_page_texts(site).filter_map(|(_, page)| {
+        let (_, rest) = page.split_once("<pre data-slide=\"")?;
+        let (number, text) = rest.rsplit_once("</pre>")?.0.split_once("\">")?;
+        Some((number.parse().ok()?, extract_plain_text(text)))
     });
-    let last = named_page_texts(&in_series)
-        .filter(|(name, page)| name.as_str() != "deck.html" && page.contains("../other/"));
-    all.extend(last.map(|(name, page)| {
-        format!(
-            "== {name}, followed by another deck\n{}",
-            extract_plain_text(&page)
-        )
-    }));
-    let cards = [("one".to_string(), site.card.clone())];
-    let front = build_front_page(
-        &deck.templates,
-        "All decks",
-        &[],
-        &cards,
-        &mut Diagnostics::new(),
-    );
-    let front = front.expect("it can be made");
-    all.extend(
-        named_page_texts(&front)
-            .map(|(_, page)| format!("== the page in front\n{}", extract_plain_text(&page))),
-    );
+    all.extend(slides.collect::<BTreeMap<u32, String>>().into_values());
+
+    let notes = substrings_between(&talk, "<template class=\"note\">", "</template>");
+    for note in notes.into_iter().filter(|note| !note.is_empty()) {
+        all += &extract_plain_text(&format!("notes = {note}"));
+    }
     filter_stable_lines(
         &all,
         &String::from_utf8_lossy(&deck.content.files["scenes.toml"]),
@@ -233,8 +214,14 @@ fn replay_links_and_keys(folder: &Path, deck: &Inputs, site: &Site) -> String {
         let (_, scene) = page.split_once("<script type=\"application/json\" id=\"scene\">")?;
         serde_json::from_str::<Value>(scene.split_once("</script>")?.0).ok()
     };
-    let scenes =
-        named_page_texts(site).filter_map(|(name, page)| Some((name.clone(), scene(&page)?)));
+    // A link may name a page that redirects to its slide.
+    let scenes = named_page_texts(site).filter_map(|(name, page)| {
+        let page = match substrings_between(&page, "content=\"0; url=", "\"").first() {
+            Some(target) => site.files[*target].text(),
+            None => page,
+        };
+        Some((name.clone(), scene(&page)?))
+    });
     let rows = |name: &str| -> Vec<Vec<String>> {
         let text = fs::read_to_string(folder.join(name)).unwrap_or_default();
         text.lines()
@@ -272,7 +259,7 @@ fn replay_links_and_keys(folder: &Path, deck: &Inputs, site: &Site) -> String {
 #[cfg_attr(not(feature = "tools"), ignore = "needs Node.js: tests/run")]
 fn kept_decks_have_the_same_text_and_runs() {
     for (name, folder) in list_frozen_decks() {
-        let deck = load_frozen_deck(&folder);
+        let deck = with_probe_template(load_frozen_deck(&folder));
         let mut found = Diagnostics::new();
         let site = site::build(&deck, &mut |_| ControlFlow::Continue(()), &mut found);
         let site = site.unwrap_or_else(|| panic!("{name}: {}", report::render(&found)));
@@ -302,62 +289,33 @@ fn kept_decks_have_the_same_text_and_runs() {
     }
 }
 
-/// A deck's own styles and scripts end up in its pages, and the built-in styles use every custom
-/// property of its theme.
+/// A deck's own theme and words end up in its pages, and the built-in styles use every custom
+/// property of that theme.
 #[test]
-fn kept_styles_scripts_and_themes_have_an_effect() {
-    for (name, folder) in list_frozen_decks()
-        .into_iter()
-        .filter(|(_, deck)| deck.join("templates").exists())
-    {
-        let deck = load_frozen_deck(&folder);
-        let site = build_or_panic(&deck);
-        let picture = render_scene_animation(&deck, "loans", None, &mut Diagnostics::new());
-        let mut all: String = named_page_texts(&site).map(|(_, page)| page).collect();
-        all.extend(picture.map(|picture| picture.svg));
-        let front = build_front_page(
-            &deck.templates,
-            "A",
-            &[],
-            &[("a".to_string(), site.card.clone())],
-            &mut Diagnostics::new(),
-        );
-        all.extend(
-            front
-                .iter()
-                .flat_map(|front| named_page_texts(front).map(|(_, page)| page)),
-        );
-        let own = |folder: &'static str| {
-            let files = deck
-                .templates
-                .files
-                .iter()
-                .filter(move |(path, _)| path.starts_with(folder));
-            files.map(|(path, text)| (path.clone(), String::from_utf8_lossy(text).into_owned()))
-        };
-        for (path, text) in own("style/").chain(own("bundles/")) {
-            assert!(all.contains(text.trim()), "{name}: nothing uses {path}");
-        }
-        let mut plain = deck.clone();
-        plain
-            .templates
-            .files
-            .retain(|path, _| path.starts_with("theme/"));
-        let plain = build_or_panic(&plain);
-        for (_, theme) in own("theme/") {
-            for property in theme
-                .lines()
-                .filter_map(|line| line.trim().split_once(": "))
-            {
-                let (property, _) = property;
-                let is_used = |page: &str| page.contains(&format!("var({property}"));
-                let is_property = property.starts_with("--");
-                assert!(
-                    !is_property || named_page_texts(&plain).any(|(_, page)| is_used(&page)),
-                    "{name}: no page uses {property}"
-                );
-            }
-        }
+fn a_kept_theme_and_kept_words_have_an_effect() {
+    let mut deck = load_frozen_deck(&Path::new(env!("SYNOD_ROOT")).join("tests/kept/first"));
+    let read = |path: &str| String::from_utf8_lossy(&deck.templates.files[path]).into_owned();
+    // Both are copies of what was built in, so only a change in them can be told apart.
+    let theme = read("theme/ours.css").replace("#faf9f6", "#fffffe");
+    let words = read("words/en.toml").replace("Skip to the slide\"", "Jump ahead\"");
+    let files = &mut deck.templates.files;
+    files.insert("theme/ours.css".into(), theme.clone().into_bytes());
+    files.insert("words/en.toml".into(), words.into_bytes());
+
+    let site = build_or_panic(&deck);
+    let cover = site.files["index.html"].text();
+    assert!(cover.contains(">Jump ahead</a>"));
+
+    let pages: String = named_page_texts(&site).map(|(_, page)| page).collect();
+    let without_spaces = cover.replace(' ', "");
+    let declarations = theme
+        .lines()
+        .filter_map(|line| line.trim().split_once(": "));
+    for (property, value) in declarations {
+        let declaration = format!("{property}:{}", value.trim_end_matches(';')).replace(' ', "");
+        assert!(without_spaces.contains(&declaration), "{declaration}");
+        let is_used = pages.contains(&format!("var({property}"));
+        assert!(is_used, "no page uses {property}");
     }
 }
 

@@ -1,1 +1,0 @@
-globalThis.kept = "bundles/first";

@@ -1,2 +1,0 @@
-globalThis.kept = "bundles/player";
-document.title += words.undo;

@@ -1,2 +1,0 @@
-globalThis.kept = "bundles/present";
-document.title += words.undo;

@@ -1,2 +1,0 @@
-globalThis.kept = "bundles/reader";
-document.title += words.undo;
