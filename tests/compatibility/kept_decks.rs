@@ -65,6 +65,11 @@ fn load_frozen_deck(folder: &Path) -> Inputs {
 fn with_probe_template(mut deck: Inputs) -> Inputs {
     let probe = include_bytes!("probe.html").to_vec();
     deck.templates.files.insert("page.html".into(), probe);
+    // With its own player, a deck is not baked, so each page has the scene that links replay.
+    let player = b"// Not used.".to_vec();
+    deck.templates
+        .files
+        .insert("bundles/player.js".into(), player);
     deck
 }
 

@@ -60,6 +60,10 @@ fn a_custom_script_is_inlined_after_the_texts_that_it_uses() {
     assert!(words.contains("\"undo\":\"Undo\""), "{words}");
     let hash = synod::page::csp::csp_hash(&format!("globalThis.words={{{words}}};{own}"));
     assert!(page.contains(&hash), "its policy allows it: {page}");
+    assert!(
+        !page.contains("class=\"blocked\""),
+        "it would seem not to start"
+    );
     assert_template_error(
         &[("bundles/player.js", "a = '</SCRIPT>'")],
         "browsers end a script at",
