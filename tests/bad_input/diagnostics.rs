@@ -245,7 +245,7 @@ fn warnings_have_a_location_and_a_hint() {
     let theme = include_str!("../../templates/theme/calm.css");
     let theme = theme
         .replace("#4d535e", "#9b9b9b")
-        .replace("light-dark(#c0262d, #ff8a86)", "red");
+        .replace("light-dark(#c0262d, #ff8a86)", "#f008");
     let settings = b"title = \"A deck\"\ntheme = \"pale\"\n".to_vec();
     inputs
         .content
@@ -530,7 +530,6 @@ fn every_error_in_settings_and_templates_has_a_location_and_a_hint() {
             "deck-control",
             "title = \"A\\u0000deck\"\nauthor = \"\\u001b[2J\"\n",
         ),
-        ("deck-strict", "title = \"A deck\"\nstrict-weight = true\n"),
         (
             "deck-keys",
             "titel = \"x\"\ntitle = \"x\"\nlanguage = \"english language\"\ntheme = \"clam\"\nauthor = 7\n",

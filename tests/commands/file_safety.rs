@@ -432,13 +432,13 @@ fn an_archive_replaces_archives_of_ours_only() {
     assert_eq!(left, ["deck.zip"]);
 }
 
-/// A killed command leaves draft files behind or, in some versions of Synod, draft folders.
+/// A killed command leaves a folder of drafts behind.
 #[test]
 fn what_a_killed_command_left_is_cleared_away_and_nothing_else() {
     let folder = create_temp_deck();
     let path = |name: &str| folder.path().join("dist").join(name);
     fs::create_dir_all(path(".synod-x1Y2z3.draft")).expect("it is new");
-    let ours = [".synod-a1B2c3.draft", ".synod-x1Y2z3.draft/1.html"];
+    let ours = [".synod-x1Y2z3.draft/1.html"];
     let theirs = [".synod-notes", "a.draft"];
     for name in ours.iter().chain(&theirs) {
         fs::write(path(name), "mine").expect("it can be written");
@@ -448,9 +448,7 @@ fn what_a_killed_command_left_is_cleared_away_and_nothing_else() {
         Some(0)
     );
     assert!(theirs.iter().all(|name| path(name).exists()));
-    for name in [".synod-a1B2c3.draft", ".synod-x1Y2z3.draft"] {
-        assert!(!path(name).exists(), "{name}");
-    }
+    assert!(!path(".synod-x1Y2z3.draft").exists());
 }
 
 #[test]

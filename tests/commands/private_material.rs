@@ -47,11 +47,19 @@ homework = true
 
 fn create_project(files: &[(&str, &str)]) -> TempDir {
     let folder = TempDir::new().expect("a folder can be made");
-    let studio = "index.html service.js code.js edit.js lessons.tar.xz loader.js main.js \
-                  synod.wasm.xz worker.js";
-    for name in studio.split(' ') {
-        write(folder.path(), &format!("studio/{name}"), "");
+    let shared = "service.js LICENSE-APACHE LICENSE-MIT THIRD-PARTY-NOTICES.txt";
+    let versioned = "code.js edit.js lessons.tar.xz loader.js main.js pdf.wasm.xz pdf_worker.js \
+                     synod.wasm.xz worker.js";
+    for (subfolder, names) in [("studio", shared), ("studio/v-0a", versioned)] {
+        for name in names.split(' ') {
+            write(folder.path(), &format!("{subfolder}/{name}"), "");
+        }
     }
+    write(
+        folder.path(),
+        "studio/index.html",
+        "<script src=\"v-0a/main.js\"></script>",
+    );
     write(folder.path(), "content/deck.toml", "change = true");
     for (name, text) in files {
         write(folder.path(), name, text);

@@ -632,7 +632,7 @@ fn matches_fresh_build(
         let path = watched.folder.path().join("dist").join(name);
         fs::read(path).is_ok_and(|written| written == *page)
     };
-    said["mistakes"] == *mistakes
+    said["errors"] == *mistakes
         && said["warnings"] == *warnings
         && site.is_none_or(|site| site.all_bytes().all(is_written))
 }

@@ -1,20 +1,18 @@
-//! A program that was written against the first version of `synod-lib` still compiles and runs.
-//!
-//! Do not update the names in this file.
+//! A program that uses only the documented items of `synod-lib` compiles and runs.
 
 use std::ops::ControlFlow;
-use synod::diagnostic::help::Instead;
-use synod::diagnostic::{Diagnostics, Place, Severity, any_mistake, report};
-use synod::page::contents::Contents;
-use synod::site::{self, Extras, Folder, Inputs, OnBuild, Progress, Site};
-use synod::verify::Searches;
-use synod::verify::session::News;
+use synod::diagnostic::help::Suggestion;
+use synod::diagnostic::{Diagnostics, Severity, Span, has_errors, report};
+use synod::site::{
+    self, BuildOptions, Contents, Folder, Inputs, Progress, ProgressCallback, SearchEvent,
+    SearchMode, Site,
+};
 
 const PROTOCOL: &str = "role lamp\n    light = 0\n\ninvariant dark\n    \
                         all l in lamps: l.light = 0\n\nsearch every order of 1 lamp\n";
 
 /// Returns the site and the number of verdicts.
-fn build(settings: &str, searches: Searches, errors: &mut Diagnostics) -> (Option<Site>, usize) {
+fn build(settings: &str, searches: SearchMode, errors: &mut Diagnostics) -> (Option<Site>, usize) {
     let files = [
         ("deck.toml", settings),
         ("slides.tsv", "title\tsubtitle\nOne\tA slide.\n"),
@@ -27,7 +25,7 @@ fn build(settings: &str, searches: Searches, errors: &mut Diagnostics) -> (Optio
         },
         templates: Folder::default(),
         checks: String::new(),
-        extras: Extras {
+        extras: BuildOptions {
             notes: false,
             single: true,
             advice: false,
@@ -35,19 +33,22 @@ fn build(settings: &str, searches: Searches, errors: &mut Diagnostics) -> (Optio
         searches,
         series: None,
     };
-    assert_eq!(inputs.searched().count(), 1);
+    assert_eq!(inputs.search_input_files().count(), 1);
 
     let mut n_verdicts = 0;
-    let on_build: &mut OnBuild<'_> = &mut |progress| {
-        n_verdicts += usize::from(matches!(progress, Progress::Searches(News::Verdict(_))));
+    let on_progress: &mut ProgressCallback<'_> = &mut |progress| {
+        n_verdicts += usize::from(matches!(
+            progress,
+            Progress::Searches(SearchEvent::Verdict(_))
+        ));
         ControlFlow::Continue(())
     };
-    (site::build(&inputs, on_build, errors), n_verdicts)
+    (site::build(&inputs, on_progress, errors), n_verdicts)
 }
 
 #[test]
-fn a_deck_builds_under_the_first_names() {
-    for (searches, n_searched) in [(Searches::Now, 1), (Searches::Later, 0)] {
+fn a_deck_builds_with_the_documented_items() {
+    for (searches, n_searched) in [(SearchMode::Run, 1), (SearchMode::CachedOnly, 0)] {
         let mut errors = Diagnostics::new();
         let (site, n_verdicts) = build("title = \"A\"", searches, &mut errors);
         let site = site.unwrap_or_else(|| panic!("{}", report::render(&errors)));
@@ -59,18 +60,21 @@ fn a_deck_builds_under_the_first_names() {
 }
 
 #[test]
-fn errors_are_read_under_the_first_names() {
+fn errors_are_read_with_the_documented_items() {
     let mut errors = Diagnostics::new();
-    let (site, _) = build("title = \"A\"\nauthr = \"B\"", Searches::Now, &mut errors);
-    assert!(site.is_none() && any_mistake(&errors));
+    let (site, _) = build("title = \"A\"\nauthr = \"B\"", SearchMode::Run, &mut errors);
+    assert!(site.is_none() && has_errors(&errors));
 
     let error = &errors[0];
     match error.severity {
-        Severity::Mistake => {}
+        Severity::Error => {}
         Severity::Warning => panic!("an unknown key is an error"),
     }
-    let place: &Place = &error.place;
+    let place: &Span = &error.place;
     assert_eq!(place.line_and_column(), (2, 1));
-    let instead: Option<&Instead> = error.help.as_ref().and_then(|help| help.instead.as_ref());
-    assert_eq!(instead.and_then(|it| it.meant.as_deref()), Some("author"));
+    let instead: Option<&Suggestion> = error.help.as_ref().and_then(|help| help.instead.as_ref());
+    assert_eq!(
+        instead.and_then(|suggestion| suggestion.meant.as_deref()),
+        Some("author")
+    );
 }

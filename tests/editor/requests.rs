@@ -252,7 +252,7 @@ fn no_text_gets_lost() {
     let texts = watched.list_fields("one.html");
     let caption = texts
         .iter()
-        .find(|it| it["called"] == "text")
+        .find(|it| it["label"] == "text")
         .expect("it has one");
 
     // Somebody else has changed the same text.
@@ -694,7 +694,7 @@ fn random_edit(workspace: &mut Workspace, chance: &mut SeededRng) -> Value {
             let text: String = (0..1 + pick(3)).map(|_| words[pick(words.len())]).collect();
             return json!({
                 "do": "set_text", "page": page,
-                "spot": field["spot"], "before": field["written"], "text": text,
+                "location": field["location"], "before": field["source"], "text": text,
             });
         }
         _ => {
@@ -764,8 +764,8 @@ fn a_problem_names_its_file_its_line_and_its_slide() {
     for (request, file, line, word) in [
         (
             json!({
-                "do": "set_text", "page": "one.html", "spot": caption["spot"],
-                "before": caption["written"], "text": "A [link](nowhere.pdf)",
+                "do": "set_text", "page": "one.html", "location": caption["location"],
+                "before": caption["source"], "text": "A [link](nowhere.pdf)",
             }),
             "slides.csv",
             3,
@@ -799,28 +799,6 @@ fn a_problem_names_its_file_its_line_and_its_slide() {
         if let Some(word) = word {
             assert_eq!(problem["replacement"]["candidates"], json!([word]));
         }
-    }
-}
-
-/// Scripts outside of this project edit a watched deck with these.
-#[test]
-fn texts_and_slides_can_be_changed_under_the_earlier_names_of_their_requests() {
-    let mut workspace = sample_workspace();
-    let texts = respond(
-        &mut workspace,
-        &json!({ "do": "texts", "page": "one.html" }),
-    );
-    let title = &texts["texts"][0];
-    assert_eq!(title["called"], "title");
-    for request in [
-        json!({
-            "do": "change", "page": "one.html",
-            "spot": title["spot"], "before": title["written"], "text": "Another",
-        }),
-        json!({ "do": "slide", "row": 1, "name": "Another", "act": { "hide": true } }),
-    ] {
-        let response = respond(&mut workspace, &request);
-        assert!(response["saved"].is_string(), "{response}");
     }
 }
 
@@ -911,7 +889,7 @@ fn a_moment_becomes_a_question_an_opening_or_a_shortest_path() {
     let find = "server = 1 }\nfind = \"once_server_1_state_busy\"\n";
     assert!(added.ends_with(find), "{now}");
     let texts = watched.list_fields("one-2.html");
-    assert_eq!(texts[0]["written"], "Server 1 has state busy");
+    assert_eq!(texts[0]["source"], "Server 1 has state busy");
 }
 
 #[test]
@@ -1058,8 +1036,8 @@ fn a_list_is_edited_as_lines_and_stays_a_list() {
         ),
     ]);
     let texts = watched.list_fields("index.html");
-    assert_eq!(texts[0]["written"], "A<br>B");
-    assert_eq!(texts[3]["written"], "Ask:\n- one\n- two");
+    assert_eq!(texts[0]["source"], "A<br>B");
+    assert_eq!(texts[3]["source"], "Ask:\n- one\n- two");
 
     watched.send_request(&add_drawing_request(0));
     let text = "Ask:\n- one\n- two\n- three\n\n![a](a.svg)";

@@ -707,7 +707,12 @@ fn quarto_hides_slides_with_any_form_of_heading() {
 
 #[test]
 fn the_separator_of_notes_can_have_alternatives() {
-    for pattern in ["^(Speaker|Say):", "^Speaker:|^Say:", "^\\s*(?:[Ss]ays?):"] {
+    for pattern in [
+        "^S\\w+:",
+        "^(Speaker|Say):",
+        "^Speaker:|^Say:",
+        "^\\s*(?:[Ss]ays?):",
+    ] {
         let tag = format!("<section data-markdown data-separator-notes=\"{pattern}\">");
         check_private(
             "a.html",

@@ -192,10 +192,7 @@ fn the_reference_of_scenes_lists_exactly_the_keys_of_the_schema() {
     let is_for_plays = |key: SceneKey| {
         // `picture` needs a protocol, too, but has an error message of its own.
         matches!(key, SceneKey::Protocol | SceneKey::Picture)
-            || matches!(
-                key.spec().protocol,
-                ProtocolUse::Required | ProtocolUse::Expected
-            )
+            || matches!(key.spec().protocol, ProtocolUse::Required)
     };
 
     let is_for_figures = |key| matches!(key, SceneKey::Rules | SceneKey::Bookkeeping);

@@ -176,11 +176,13 @@ fn numbers_are_copied_as_they_are_stored() {
 }
 
 #[test]
-fn a_table_that_is_not_unicode_keeps_its_names_and_gets_a_warning() {
+fn a_table_that_is_not_unicode_is_refused_with_a_remedy() {
     let start = b"name;id;link\r\x8Aimon O\x92Neil;s1;".as_slice();
     let (table, messages) = grade_file(&[start, first_link().as_bytes()].concat(), ["id", "link"]);
-    assert!(table.contains("Šimon O’Neil;s1;reached"), "{table}");
-    assert!(messages.contains("not UTF-8"), "{messages}");
+    assert_eq!(table, "");
+    for expected in ["not UTF-8", "links.csv:2:1", "“CSV UTF-8”"] {
+        assert!(messages.contains(expected), "{messages}");
+    }
 }
 
 #[test]

@@ -130,29 +130,23 @@ fn a_claim_about_steps_without_words_says_who_has_changed_and_how() {
     assert!(page.contains(said), "{:?}", step_sentences(&page));
 }
 
-/// Protocols of earlier versions say `processs`, which was the plural then, and may use the new one
-/// for something else.
 #[test]
-fn roles_have_english_plurals_and_protocols_may_use_the_former_ones() {
-    for (limit, claim) in [
-        ("", "p in processes: p.price < 2"),
-        ("", "p in processs: p.price < 2"),
-        (
-            "limit processes = 2\n",
-            "p in processs: p.price < processes",
-        ),
-    ] {
+fn roles_have_english_plurals() {
+    let deck = |plural: &str| {
         let protocol = format!(
-            "{limit}role process\n    price = 1\n    action sell by hand\n        when price = 1\n        \
-             price = 0\ninvariant cheap\n    all {claim}\n"
+            "role process\n    price = 1\n    action sell by hand\n        when price = 1\n        \
+             price = 0\ninvariant cheap\n    all p in {plural}: p.price < 2\n"
         );
-        let scene = "cast = { process = 3 }\n";
-        let page = page_html(
-            &build_or_panic(&deck_with_protocol(&protocol, scene)),
-            "index.html",
-        );
-        assert!(page.contains("3 processes"), "{:?}", step_sentences(&page));
-    }
+        deck_with_protocol(&protocol, "cast = { process = 3 }\n")
+    };
+    let page = page_html(&build_or_panic(&deck("processes")), "index.html");
+    assert!(page.contains("3 processes"), "{:?}", step_sentences(&page));
+
+    let (site, messages) = try_build(&deck("processs"));
+    assert!(
+        site.is_none() && messages.contains("`processes`"),
+        "{messages}"
+    );
 }
 
 #[test]
@@ -913,11 +907,6 @@ fn a_search_for_a_run_goes_on_when_the_budget_is_used_up() {
 fn keys_that_have_no_effect_are_warnings() {
     let plays = "protocol = \"p\"\nstory = [{ say = \"It asks.\", do = \"client 1\" }]\n";
     for (protocol, keys, expected) in [
-        ("", "dare = \"x\"", "`dare` is ignored"),
-        ("", "never = \"No.\"", "`never` is ignored"),
-        ("", "waits = [\"x\"]", "`waits` is ignored"),
-        ("", "guess = [{ say = \"A\" }]", "`guess` is ignored"),
-        ("", "[[scene.a.guess]]\nsay = \"A\"", "`guess` is ignored"),
         ("", "faults = []\nlimits = {}", ""),
         (plays, "demo = [\"client 1\"]", "`demo` is ignored"),
         (plays, "endings = \"asked\"", "`endings` is ignored"),
@@ -958,20 +947,19 @@ fn sample_line(key: SceneKey) -> String {
 #[test]
 fn every_key_is_reported_where_the_schema_does_not_allow_it() {
     for key in SceneKey::ALL {
-        let (protocol, expected, builds) = match key.spec().protocol {
+        let (protocol, expected) = match key.spec().protocol {
             ProtocolUse::Optional => continue,
             // A story plays without one, but its clicks do not.
-            _ if *key == SceneKey::Story => ("", "give the scene a `protocol`", false),
-            ProtocolUse::Required => ("", "this key needs a protocol", false),
-            ProtocolUse::Expected => ("", "` is ignored", true),
-            ProtocolUse::Forbidden => ("protocol = \"p\"\n", "only for static pictures", false),
+            _ if *key == SceneKey::Story => ("", "give the scene a `protocol`"),
+            ProtocolUse::Required => ("", "this key needs a protocol"),
+            ProtocolUse::Forbidden => ("protocol = \"p\"\n", "only for static pictures"),
         };
         let line = sample_line(*key);
         let scenes = format!("[scene.a]\ncast = {{ client = 1 }}\n{protocol}{line}");
         let (site, messages) =
             try_build(&make_inputs(b"title\tsubtitle\tscene\nA\tB\ta\n", &scenes));
         assert!(messages.contains(expected), "{line}{messages}");
-        assert_eq!(site.is_some(), builds, "{line}{messages}");
+        assert!(site.is_none(), "{line}{messages}");
     }
 }
 

@@ -280,7 +280,7 @@ fn a_sentence_that_has_become_false_can_be_reworded() {
         &json!({ "do": "texts", "page": "index.html" }),
     );
     let request = json!({
-        "do": "set_text", "page": "index.html", "spot": texts["texts"][1]["spot"],
+        "do": "set_text", "page": "index.html", "location": texts["texts"][1]["location"],
         "before": "Both store it.", "text": "Both have 1.",
     });
     save(&mut workspace, &request);

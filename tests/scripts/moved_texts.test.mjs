@@ -4,7 +4,7 @@ import test from "node:test";
 import { compareTexts, findByWords, hasMoves, matchItems } from "../../web/editor/moved_texts.js";
 
 const list = (name, ...texts) =>
-  texts.map((written, index) => ({ called: `${name} ${index + 1}`, written }));
+  texts.map((source, index) => ({ label: `${name} ${index + 1}`, source }));
 const field = (label) => ({ kind: "field", slide: 1, label, nth: 0 });
 const callouts = (index) =>
   ({ kind: "key", slide: 1, path: ["scene", "a", "story", `${index}`, "callouts"] });
@@ -40,8 +40,8 @@ test("a list that an error hides is not gone", () => {
 });
 
 test("a translation follows its original", () => {
-  const old = [{ called: "sentence 1: a", written: "" }];
-  const now = [{ called: "sentence 1: x", written: "" }, { called: "sentence 2: a", written: "A" }];
+  const old = [{ label: "sentence 1: a", source: "" }];
+  const now = [{ label: "sentence 1: x", source: "" }, { label: "sentence 2: a", source: "A" }];
   assert.deepEqual(compareTexts(old, now)(field("sentence 1: a")), field("sentence 2: a"));
 });
 

@@ -73,7 +73,7 @@ fn pack_and_unpack(studio: &mut Studio) -> Files {
 fn a_lesson_is_made_without_a_disk() {
     let (mut studio, mut files) = studio_with_new_lesson();
     let (built, status) = build_lesson(&mut studio);
-    assert_eq!(status["mistakes"], "");
+    assert_eq!(status["errors"], "");
     assert!(status["pages"]["index.html"].is_string(), "{status}");
     assert!(built["job"].is_number(), "{built}");
 
@@ -174,7 +174,7 @@ fn a_broken_claim_is_told_with_its_run() {
     build_lesson(&mut studio);
     run_search_job(&mut studio);
     let (built, status) = build_lesson(&mut studio);
-    let errors = status["mistakes"].as_str().unwrap_or_default();
+    let errors = status["errors"].as_str().unwrap_or_default();
     assert!(
         errors.contains("lock.protocol") && errors.contains("lends it."),
         "{errors}"
@@ -230,7 +230,7 @@ fn build_lesson(studio: &mut Studio) -> (Value, Value) {
 /// Returns the name and HTML of every page of a lesson without errors, also as the editor shows it.
 fn served_pages(studio: &mut Studio) -> Vec<(String, String)> {
     let (_, status) = build_lesson(studio);
-    assert_eq!(status["mistakes"], "");
+    assert_eq!(status["errors"], "");
     let names = status["pages"].as_object().expect("there are pages").keys();
     let names = names.flat_map(|name| [name.clone(), format!(".preview/{name}")]);
     let pages = names.map(|name| {
@@ -370,13 +370,13 @@ fn an_archive_from_a_mac_is_read_as_the_command_reads_it() {
         files,
     );
     let (_, status) = build_lesson(&mut studio);
-    assert_eq!(status["mistakes"], "");
+    assert_eq!(status["errors"], "");
     assert_eq!(status["warnings"], "");
     assert_eq!(status["own_templates"], json!([]));
 
     let remove = json!({ "type": "updateFiles", "removed": ["content/bru\u{308}cke.svg"] });
     send_request(&mut studio, &remove, Files::new());
-    assert_ne!(build_lesson(&mut studio).1["mistakes"], "");
+    assert_ne!(build_lesson(&mut studio).1["errors"], "");
 }
 
 #[test]
@@ -389,7 +389,7 @@ fn a_table_that_excel_has_saved_as_text_gets_a_hint() {
     let request = json!({ "type": "updateFiles", "removed": ["content/slides.tsv"] });
     send_request(&mut studio, &request, renamed.into());
     let (_, status) = build_lesson(&mut studio);
-    let mistakes = status["mistakes"].as_str().unwrap_or_default();
+    let mistakes = status["errors"].as_str().unwrap_or_default();
     assert!(mistakes.contains("slides.txt"), "{mistakes}");
 }
 
@@ -545,5 +545,5 @@ fn assert_copy_opens_whole(copy: &[u8]) {
     if build_lesson(&mut studio).0["job"].is_number() {
         run_search_job(&mut studio);
     }
-    assert_eq!(build_lesson(&mut studio).1["mistakes"], "");
+    assert_eq!(build_lesson(&mut studio).1["errors"], "");
 }

@@ -52,11 +52,7 @@ impl WatchProcess {
     /// Changes the first field whose label starts with `label`.
     pub fn set_text_by_label(&self, page: &str, label: &str, text: &str) -> Value {
         let texts = self.list_fields(page);
-        let is_it = |it: &&Value| {
-            it["called"]
-                .as_str()
-                .is_some_and(|it| it.starts_with(label))
-        };
+        let is_it = |it: &&Value| it["label"].as_str().is_some_and(|it| it.starts_with(label));
         let it = texts.iter().find(is_it);
         let it = it.unwrap_or_else(|| panic!("{page} has no {label}: {texts:#?}"));
         self.set_text(page, it, text)
@@ -64,8 +60,8 @@ impl WatchProcess {
 
     pub fn set_text(&self, page: &str, it: &Value, text: &str) -> Value {
         self.send_request(&json!({
-            "do": "set_text", "page": page, "spot": it["spot"],
-            "before": it["written"], "text": text,
+            "do": "set_text", "page": page, "location": it["location"],
+            "before": it["source"], "text": text,
         }))
     }
 

@@ -552,16 +552,11 @@ fn a_file_that_is_no_spreadsheet_says_what_it_is() {
 }
 
 #[test]
-fn formula_errors_and_mojibake_get_a_warning() {
-    let table = format!("{HEADER}\tA\t#NAME?\t1\t1\t1\t0\n\tB\tPress **â†’**\t1\t1\t1\t0\n");
+fn formula_errors_get_a_warning() {
+    let table = format!("{HEADER}\tA\t#NAME?\t1\t1\t1\t0\n");
     let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
     assert!(site.is_some(), "{messages}");
-    for expected in [
-        "spreadsheet error `#NAME?`",
-        "`â†’` should be `→`",
-        "slides.tsv:2:4",
-        "slides.tsv:3:12",
-    ] {
+    for expected in ["spreadsheet error `#NAME?`", "slides.tsv:2:4"] {
         assert!(messages.contains(expected), "{expected}: {messages}");
     }
 }

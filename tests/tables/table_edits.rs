@@ -31,7 +31,7 @@ fn find_caption(deck: &mut Inputs, page: &str) -> Value {
     let texts = answer["texts"]
         .as_array()
         .unwrap_or_else(|| panic!("{answer}"));
-    let called = |text: &Value| text["called"].as_str().unwrap_or_default().to_string();
+    let called = |text: &Value| text["label"].as_str().unwrap_or_default().to_string();
     let caption = texts
         .iter()
         .find(|it| called(it).split(':').next() == Some("text"));
@@ -41,7 +41,7 @@ fn find_caption(deck: &mut Inputs, page: &str) -> Value {
 fn write_caption(deck: &mut Inputs, page: &str, text: &str) -> Value {
     let old = find_caption(deck, page);
     let change = json!({
-        "do": "set_text", "page": page, "spot": old["spot"], "before": old["written"], "text": text,
+        "do": "set_text", "page": page, "location": old["location"], "before": old["source"], "text": text,
     });
     send_request(deck, &change)
 }
@@ -134,7 +134,7 @@ fn a_text_comes_back_as_it_was_typed() {
         ] {
             let answer = write_caption(&mut deck, "index.html", text);
             assert_eq!(
-                find_caption(&mut deck, "index.html")["written"]
+                find_caption(&mut deck, "index.html")["source"]
                     .as_str()
                     .map(str::trim),
                 Some(text),

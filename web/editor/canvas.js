@@ -224,7 +224,7 @@ export class Canvas {
 
     const { beat } = frame;
     const sentence = current?.texts.find((text) => text.beat === beat);
-    if (sentence) return { kind: "field", slide: slide.key, label: sentence.called, nth: 0 };
+    if (sentence) return { kind: "field", slide: slide.key, label: sentence.label, nth: 0 };
 
     // During a run, the protocol speaks there.
     const status = slide.scene ? frame.document?.querySelector("[role=status]") : undefined;

@@ -129,7 +129,7 @@ export class Drafts {
       case "file":
         return deck.files.get(target.file) ?? "";
       case "field":
-        return findText(own?.texts ?? [], target)?.written ?? "";
+        return findText(own?.texts ?? [], target)?.source ?? "";
       case "key":
         return JSON.stringify(
           own?.form.find(({ path }) => `${path}` === `${target.path}`)?.value ?? null,
@@ -274,8 +274,8 @@ export class Drafts {
 
     const response = await deck.ask({ do: "texts", slide: slide.id, page: deck.pathOf(slide) });
     const known = deck.knownTexts(slide.key);
-    const isKnown = response.texts?.every(({ called, written }, index) =>
-      called === known[index]?.called && written === known[index].written);
+    const isKnown = response.texts?.every(({ label, source }, index) =>
+      label === known[index]?.label && source === known[index].source);
     if (response.error || isKnown) return response;
     return { ...response, texts: (await deck.fetchDetails(slide)).texts };
   }
@@ -317,7 +317,7 @@ export class Drafts {
     const field = findText(listed?.texts ?? [], target);
     if (!field) return rejection("this text is no longer in the deck");
     const page = deck.pathOf(slide);
-    return deck.ask({ do: "set_text", slide: slide.id, page, spot: field.spot, ...common });
+    return deck.ask({ do: "set_text", slide: slide.id, page, location: field.location, ...common });
   }
 
   /**
@@ -332,7 +332,7 @@ export class Drafts {
     const slide = (target.kind === "field" || target.kind === "key") && deck.find(target.slide);
     // However much the text has changed, it is the same one.
     const known = slide && target.kind === "field" && findText(deck.knownTexts(slide.key), target);
-    if (known) known.written = text;
+    if (known) known.source = text;
     const details = slide ? await deck.fetchDetails(slide) : deck.details;
     ({ target } = draft);
 

@@ -22,7 +22,7 @@ export function startLabels(editor) {
     const page = canvas.isLent ? undefined : frame.document;
     // Titles, captions and the sentences of a story have fields of their own.
     const texts = deck.current?.texts.filter(
-      ({ spot, beat, group }) => spot.in !== "cell" && !beat && group !== "deck",
+      ({ location, beat, group }) => location.in !== "cell" && !beat && group !== "deck",
     );
     shown =
       page && texts && !page.querySelector("[data-points-at]")
@@ -59,8 +59,8 @@ export function startLabels(editor) {
 
 /** @type {(editor: Editor, text: TextField) => void} */
 function openLabel({ deck, drafts }, text) {
-  const label = text.called;
-  const nth = deck.current?.texts.filter(({ called }) => called === label).indexOf(text) ?? 0;
+  const { label } = text;
+  const nth = deck.current?.texts.filter((other) => other.label === label).indexOf(text) ?? 0;
   const slide = deck.selected;
   /** @type {import("./types.js").Target} */
   let target = { kind: "field", slide, label, nth };

@@ -96,7 +96,7 @@ function keepPlace({ deck, drafts }) {
       if (parent !== window) parent.postMessage({ place: address }, location.origin);
     }
     // What another edit has changed may be just what a refused draft was waiting for.
-    const state = JSON.stringify([status?.pages, status?.mistakes, outline?.settings.macros]);
+    const state = JSON.stringify([status?.pages, status?.errors, outline?.settings.macros]);
     if (problems !== (problems = state)) queueMicrotask(() => drafts.retryRefused());
   });
 

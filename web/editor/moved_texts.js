@@ -5,25 +5,25 @@
  * @import { TextField } from "../shared/api.js"
  * @import { Draft, Target } from "./types.js"
  *
- * @typedef {Pick<TextField, "called" | "written">} Text
+ * @typedef {Pick<TextField, "label" | "source">} Text
  * @typedef {(target: Target) => Target | undefined} Follow returns where the text of a target is
  *   now: the same object if it has stayed, and nothing if it is gone
  */
 
-/** In a translation, the original follows the label. @param {string} called */
-const labelOf = (called) => called.split(": ")[0];
-/** The same for all texts of a list. @param {string} called */
-const listOf = (called) => labelOf(called).replace(/ \d+$/, "");
+/** In a translation, the original follows the label. @param {string} label */
+const labelOf = (label) => label.split(": ")[0];
+/** The same for all texts of a list. @param {string} label */
+const listOf = (label) => labelOf(label).replace(/ \d+$/, "");
 
 /** What a text is recognized by. Typing a translation does not change it. @param {Text} text */
-export const wordsOf = ({ called, written }) => called.slice(labelOf(called).length) || written;
+export const wordsOf = ({ label, source }) => label.slice(labelOf(label).length) || source;
 
 /** @type {<T extends Text>(texts: T[], label: string) => T[]} */
 const withLabel = (texts, label) =>
-  texts.filter(({ called }) => called === label || called.startsWith(`${label}: `));
+  texts.filter((text) => text.label === label || text.label.startsWith(`${label}: `));
 
-/** @type {(texts: Text[], called: string) => Text[]} */
-const inListOf = (texts, called) => texts.filter((text) => listOf(text.called) === listOf(called));
+/** @type {(texts: Text[], label: string) => Text[]} */
+const inListOf = (texts, label) => texts.filter((text) => listOf(text.label) === listOf(label));
 
 /**
  * Finds the text that a target edits. For a key of a sentence, that is the sentence.
@@ -40,11 +40,11 @@ function pointAt(target, texts, text) {
   if (findText(texts, target) === text) return target;
   if (target.kind === "key") {
     const path = [...target.path];
-    path[3] = `${Number(labelOf(text.called).split(" ").pop()) - 1}`;
+    path[3] = `${Number(labelOf(text.label).split(" ").pop()) - 1}`;
     return { ...target, path };
   }
   if (target.kind !== "field") return target;
-  const label = target.label === labelOf(target.label) ? labelOf(text.called) : text.called;
+  const label = target.label === labelOf(target.label) ? labelOf(text.label) : text.label;
   return { ...target, label, nth: withLabel(texts, label).indexOf(text) };
 }
 
@@ -55,7 +55,7 @@ function pointAt(target, texts, text) {
 export const compareTexts = (old, now) => (target) => {
   const text = findText(old, target);
   if (!text) return target;
-  const [before, after] = [old, now].map((texts) => inListOf(texts, text.called));
+  const [before, after] = [old, now].map((texts) => inListOf(texts, text.label));
   // While a deck has errors, the server leaves lists out.
   if (!after.length) return target;
   const moved = after[matchItems(before.map(wordsOf), after.map(wordsOf))[before.indexOf(text)]];
@@ -64,15 +64,15 @@ export const compareTexts = (old, now) => (target) => {
 
 /** Whether a numbered text has moved or is gone. @type {(old: Text[], now: Text[]) => boolean} */
 export const hasMoves = (old, now) =>
-  old.some(({ called }) => {
+  old.some(({ label }) => {
     /** @type {Target} */
-    const target = { kind: "field", slide: 0, label: labelOf(called), nth: 0 };
-    return listOf(called) !== target.label && compareTexts(old, now)(target) !== target;
+    const target = { kind: "field", slide: 0, label: labelOf(label), nth: 0 };
+    return listOf(label) !== target.label && compareTexts(old, now)(target) !== target;
   });
 
 /** Adds the lists that only `old` has, so that they can be compared when they return. */
 export const withMissingLists = (/** @type {Text[]} */ old, /** @type {Text[]} */ now) =>
-  [...now, ...old.filter(({ called }) => !inListOf(now, called).length)];
+  [...now, ...old.filter(({ label }) => !inListOf(now, label).length)];
 
 /**
  * Finds the place of a draft from an earlier page, which has only the words of its own text.
@@ -84,8 +84,8 @@ export function findByWords({ target, before, words }, texts) {
   if (!words) return target;
   const inPlace = findText(texts, target);
   if (inPlace && wordsOf(inPlace) === words) return target;
-  const called = target.kind === "field" ? target.label : "sentence";
-  const same = inListOf(texts, called).filter((text) => wordsOf(text) === words);
+  const label = target.kind === "field" ? target.label : "sentence";
+  const same = inListOf(texts, label).filter((text) => wordsOf(text) === words);
   return same.length === 1 ? pointAt(target, texts, same[0]) : target;
 }
 

@@ -99,7 +99,7 @@ export function makeStoryTab(editor) {
  */
 function signatureOf(editor, slide, { story, texts, form }) {
   const steps = story.map((beat) => ({ ...beat, say: "" }));
-  const nAnswers = texts.filter(({ called }) => called.startsWith("answer ")).length;
+  const nAnswers = texts.filter(({ label }) => label.startsWith("answer ")).length;
   // A sentence's first callout is saved while it is typed, which must not replace its field.
   const keys = form
     .filter(({ group }) => group === "story")

@@ -918,7 +918,7 @@ slides: Array<string>,
 /**
  * The errors in the current files, as text. Empty if there are none.
  */
-mistakes: string,
+errors: string,
 /**
  * A scene that replays the first counterexample, as TOML for `scenes.toml`.
  */
@@ -1553,7 +1553,7 @@ page: string,
 /**
  * The location of the field when it was listed.
  */
-spot: TextLocation,
+location: TextLocation,
 /**
  * Its text when typing began, by which conflicts are detected.
  */
@@ -1842,7 +1842,7 @@ export type TextField = {
 /**
  * Where it is stored.
  */
-spot: TextLocation,
+location: TextLocation,
 /**
  * The part of the editor that lists it.
  */
@@ -1850,11 +1850,11 @@ group: Group,
 /**
  * Its label in that list.
  */
-called: string,
+label: string,
 /**
  * The text as the author types it.
  */
-written: string,
+source: string,
 /**
  * The pieces of HTML in which pages show it. A part in braces stands for any value.
  */

@@ -20,12 +20,6 @@ const tryLock = (name, released) =>
     navigator.locks.request(name, { ifAvailable: true }, hold).catch(reject);
   });
 
-/** Whether some tab answers requests for the pages of a lesson. @param {string} id */
-async function isServed(id) {
-  const response = await fetch(new URL(".live", lessonAddress(id))).catch(() => undefined);
-  return response?.headers.get("x-synod-open") === "true";
-}
-
 /**
  * Locks a lesson, at most until the page is left, and returns the function that unlocks it. Throws
  * if another tab has it open.
@@ -36,13 +30,11 @@ export async function lockLesson(id) {
   const released = new Promise((resolve) => (unlock = () => resolve(undefined)));
   // A page that the browser keeps for Back would keep its locks, too.
   addEventListener("pagehide", unlock, { once: true });
-  // A page that gets the second lock asks a server for news, and there is none. It is also the only
-  // lock that the first studio takes. But its holder may be just a presenter window that has stayed
-  // open, which does no harm.
-  const isFree =
-    (await tryLock(`synod-studio ${id}`, released)) &&
-    ((await tryLock(liveName(id), released)) || !(await isServed(id)));
-  if (isFree) return unlock;
-  unlock();
-  throw new Error("This lesson is open in another tab. Continue there, or close it first.");
+  if (!(await tryLock(`synod-studio ${id}`, released))) {
+    throw new Error("This lesson is open in another tab. Continue there, or close it first.");
+  }
+  // A page that gets the second lock asks a server for news, and there is none. A presenter window
+  // that has stayed open may hold it already, which does no harm.
+  await tryLock(liveName(id), released);
+  return unlock;
 }

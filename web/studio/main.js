@@ -275,8 +275,6 @@ async function list() {
     removes.addEventListener("click", () => busy(async () => {
       const lost = folder ? "Its folder stays as it is." : "This cannot be undone.";
       if (!confirm(`Remove “${title}” from this list? ${lost}`)) return;
-      // The service worker knows about tabs of the first studio.
-      await served.catch(() => {});
       const unlock = await lockLesson(entry.id);
       await remove(entry).finally(unlock);
       removeDrafts(entry);

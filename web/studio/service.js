@@ -9,12 +9,6 @@ const SCOPE = new URL(registration.scope).pathname;
 const PAGE_NAMES = ["", "index.html", "index"];
 /** The folder of a version. What is in it never changes. */
 const VERSIONED = /^v-[0-9a-f]{16}\//;
-/**
- * The files of studios from before there were such folders. A website no longer has them, but their
- * tabs may still be open.
- */
-const UNVERSIONED =
-  /^((main|loader|worker|pdf_worker|edit|code)\.js|(synod\.wasm|pdf\.wasm|lessons\.tar)\.xz)$/;
 
 addEventListener("install", () => skipWaiting());
 addEventListener("activate", (event) => event.waitUntil(clients.claim()));
@@ -32,11 +26,8 @@ addEventListener("fetch", (event) => {
   if (id) event.respondWith(ask(id, path, event.request));
   else if (event.request.method !== "GET") return;
   else if (PAGE_NAMES.includes(name)) event.respondWith(getPage(event.request));
-  else if (isOfStudio(name)) event.respondWith(getFile(registration.scope + name));
+  else if (VERSIONED.test(name)) event.respondWith(getFile(registration.scope + name));
 });
-
-/** Whether some version of the studio has a file of this name. @param {string} name */
-const isOfStudio = (name) => VERSIONED.test(name) || UNVERSIONED.test(name);
 
 /** The path of an address inside the studio's folder, if it is there. @param {string} address */
 function nameInScope(address) {
@@ -101,7 +92,7 @@ async function cacheVersion({ version, files }) {
   if ((await findTabs()).length > 1) return;
   for (const { url } of await cache.keys()) {
     const name = nameInScope(url) ?? "";
-    if (isOfStudio(name) && !name.startsWith(version)) await cache.delete(url);
+    if (VERSIONED.test(name) && !name.startsWith(version)) await cache.delete(url);
   }
 }
 
@@ -122,15 +113,8 @@ async function ask(id, path, request) {
   }));
 
   const answer = await Promise.any(answers).catch(() => undefined);
-  // The studio has no stream of builds, and this status tells a page not to ask again. Since it is
-  // no error, a tab can also ask here whether a lesson is open.
-  if (path === ".live") {
-    return new Response(null, { status: 204, headers: { "x-synod-open": String(!!answer) } });
-  }
-
-  // Only a tab knows which scripts fit its program. Those of the first studio do not tell.
-  const [, script] = path.match(/^\.(\w+\.js)$/) ?? [];
-  if (script && (answer?.status ?? 404) === 404) return getFile(registration.scope + script);
+  // The studio has no stream of builds, and this status tells a page not to ask again.
+  if (path === ".live") return new Response(null, { status: 204 });
 
   const { status, type, text, name = "" } = answer ?? closed(id, isQuestion);
   const headers = {

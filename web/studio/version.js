@@ -20,6 +20,5 @@ export async function respondWithScript(path) {
   if (!name) return undefined;
   const response = await fetch(addressOf(name)).catch(() => undefined);
   const text = response?.ok ? await response.text().catch(() => "") : "";
-  // After a 404, the service worker would try the script of an older studio.
   return { status: text ? 200 : 503, type: "text/javascript", text };
 }

@@ -143,11 +143,11 @@ const note = (warnings) => {
 };
 
 /** @param {LiveStatus} status */
-const show = ({ mistakes, scene, warnings }) => {
+const show = ({ errors, scene, warnings }) => {
   overlay?.remove();
   overlay = null;
   if (isInside()) return;
-  if (mistakes) overlay = alarm(mistakes, scene);
+  if (errors) overlay = alarm(errors, scene);
   else if (warnings && sessionStorage.getItem(CLOSED) !== warnings) overlay = note(warnings);
   if (overlay) document.body.append(overlay);
 };
@@ -175,7 +175,7 @@ const take = (deck) => {
   const added = known && Object.keys(deck.pages).find(isNew);
   if (added) return location.assign(new URL(added, server));
   show(deck);
-  if (deck.pages[page] === build || deck.mistakes) return;
+  if (deck.pages[page] === build || deck.errors) return;
   if (deck.pages[page]) reload();
   // Without a build, this is an address that waits for its slide.
   else if (build) location.replace(new URL(findSuccessor(before, deck.slides), server));

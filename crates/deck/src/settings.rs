@@ -163,11 +163,6 @@ fn parse_settings_table(
     let address = keys.take_string("address");
     let address = address.map(|address| parse_deck_url(reader, &address));
 
-    if let Some(span) = keys.take_value_span("strict-weight") {
-        let message = "`strict-weight` no longer has any effect";
-        reader.warning(&span, message, "remove this line");
-    }
-
     let roles = keys
         .take_table("role")
         .map(TableReader::into_table_entries)

@@ -1,35 +1,15 @@
-//! Decodes and encodes text files, and detects mojibake.
+//! Decodes and encodes text files.
 //!
 //! A file is UTF-16 if it starts with the byte order mark `FF FE` (little-endian, which Excel
 //! writes for "Unicode Text") or `FE FF` (big-endian). Anything else is UTF-8, with or without the
 //! mark `EF BB BF`.
 
 use crate::Segment;
-use std::borrow::Cow;
-use std::ops::Range;
 
 /// Decodes a file, dropping its byte order mark. Also returns whether all bytes were valid.
 pub fn decode(bytes: &[u8]) -> (String, bool) {
-    match bytes {
-        [0xFF, 0xFE, text @ ..] => decode_utf16(text, u16::from_le_bytes),
-        [0xFE, 0xFF, text @ ..] => decode_utf16(text, u16::from_be_bytes),
-        _ => match String::from_utf8_lossy(bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes)) {
-            // The lossy conversion only allocates if it has to replace something.
-            Cow::Borrowed(text) => (text.to_string(), true),
-            Cow::Owned(text) => (text, false),
-        },
-    }
-}
-
-fn decode_utf16(bytes: &[u8], to_code_unit: fn([u8; 2]) -> u16) -> (String, bool) {
-    let (pairs, rest) = bytes.as_chunks();
-    let units: Vec<u16> = pairs.iter().copied().map(to_code_unit).collect();
-    match String::from_utf16(&units) {
-        Ok(text) if rest.is_empty() => (text, true),
-        // A trailing odd byte leaves no trace in `units`, but the caller needs a `U+FFFD` to point
-        // at.
-        _ => (String::from_utf16_lossy(&units) + "\u{FFFD}", false),
-    }
+    let (text, _, has_errors) = encoding_rs::UTF_8.decode(bytes);
+    (text.into_owned(), !has_errors)
 }
 
 /// Converts `\r\n` and `\r` to `\n`.
@@ -106,69 +86,9 @@ fn encode_like_original(text: &str, original: &[u8]) -> Vec<u8> {
     }
 }
 
-/// The characters for bytes 128 to 255 in Windows-1252 and in Mac OS Roman. Programs on those
-/// systems fall back on these code pages if they do not know that a file is UTF-8.
-const LEGACY_CODE_PAGES: [&str; 2] = [
-    "\
-     €\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}\u{90}‘’“”•–—˜™š›œ\u{9d}žŸ\u{a0}¡¢£¤¥¦§¨©ª«¬\
-     \u{ad}®¯°±²³´µ¶·¸¹º»¼½¾¿ÀÁÂÃÄÅÆÇÈÉÊËÌÍÎÏÐÑÒÓÔÕÖ×ØÙÚÛÜÝÞßàáâãäåæçèéêëìíîïðñòóôõö÷\
-     øùúûüýþÿ",
-    "\
-     ÄÅÇÉÑÖÜáàâäãåçéèêëíìîïñóòôöõúùûü†°¢£§•¶ß®©™´¨≠ÆØ∞±≤≥¥µ∂∑∏π∫ªºΩæø¿¡¬√ƒ≈∆«»…\u{a0}\
-     ÀÃÕŒœ–—“”‘’÷◊ÿŸ⁄€‹›ﬁﬂ‡·‚„‰ÂÊÁËÈÍÎÏÌÓÔ\u{f8ff}ÒÚÛÙıˆ˜¯˘˙˚¸˝˛ˇ",
-];
-
-/// Finds the first mojibake: UTF-8 that a program decoded with a legacy code page and saved again.
-/// Returns its range and the original text, such as `→` for `â†’`.
-pub fn find_mojibake(text: &str) -> Option<(Range<usize>, String)> {
-    for part in text.split(['\n', '\t']) {
-        let Some(start) = part.find(|ch: char| !ch.is_ascii()) else {
-            continue;
-        };
-        let rest = &part[start..];
-        let end = rest.find(|ch: char| ch.is_ascii()).unwrap_or(rest.len());
-
-        // The whole cell or line must be valid UTF-8 under the code page. Text that people write
-        // rarely is.
-        let repaired = LEGACY_CODE_PAGES.iter().find(|code_page| {
-            reinterpret_as_utf8(part, code_page)
-                .is_some_and(|whole| !is_mojibake_false_positive(&whole))
-        });
-        if let Some(repaired) =
-            repaired.and_then(|code_page| reinterpret_as_utf8(&rest[..end], code_page))
-        {
-            // `part` is a slice of `text`, so the distance between their addresses is its offset.
-            let offset = part.as_ptr() as usize - text.as_ptr() as usize + start;
-            return Some((offset..offset + end, repaired));
-        }
-    }
-    None
-}
-
-/// Returns whether a repair is probably a coincidence, as when `É…` decodes to `Ʌ`. That is assumed
-/// if it has just one or two characters outside Latin-1 and the blocks of punctuation and symbols
-/// (U+2000 to U+2BFF): real text in another script has more.
-fn is_mojibake_false_positive(repaired: &str) -> bool {
-    let is_unusual = |ch: &char| !matches!(ch, '\0'..='ÿ' | '\u{2000}'..='\u{2BFF}');
-    (1..3).contains(&repaired.chars().filter(is_unusual).count())
-}
-
-/// Encodes `text` with `code_page` and decodes the bytes as UTF-8. Returns `None` if either step
-/// fails.
-fn reinterpret_as_utf8(text: &str, code_page: &str) -> Option<String> {
-    let bytes = text.chars().map(|ch| {
-        if ch.is_ascii() {
-            u8::try_from(ch).ok()
-        } else {
-            u8::try_from(128 + code_page.chars().position(|candidate| candidate == ch)?).ok()
-        }
-    });
-    String::from_utf8(bytes.collect::<Option<_>>()?).ok()
-}
-
 #[cfg(test)]
 mod tests {
-    use super::{encode_like_original, find_mojibake};
+    use super::encode_like_original;
     use crate::Source;
 
     #[test]
@@ -257,28 +177,6 @@ mod tests {
             if ends.len() == 1 {
                 assert_eq!(undone, file);
             }
-        }
-    }
-
-    #[test]
-    fn mojibake_is_detected_but_ordinary_text_is_not() {
-        for (text, expected) in [
-            ("Press **â†’**, or click", Some(("â†’", "→"))),
-            ("a\tGrÃ¶ÃŸe\tb", Some(("Ã¶ÃŸ", "öß"))),
-            ("It says â€œnoâ€\u{9d}", Some(("â€œ", "“"))),
-            ("Press **‚Üí**", Some(("‚Üí", "→"))),
-            ("gr√∂√üer", Some(("√∂√ü", "öß"))),
-            ("Press **→**, “MENÜ“, «à», ‚Äpfel‘, …Übung, 漢字", None),
-            ("Não à „ÀÉ“", None),
-            ("CAFÉ…\t…Übung\tMENÜ“", None),
-            ("ÐŸÑ€Ð¸Ð²ÐµÑ‚", Some(("ÐŸÑ€Ð¸Ð²ÐµÑ‚", "Привет"))),
-            ("", None),
-        ] {
-            let found = find_mojibake(text);
-            let found = found
-                .as_ref()
-                .map(|(range, repaired)| (&text[range.clone()], repaired.as_str()));
-            assert_eq!(found, expected, "{text}");
         }
     }
 }

@@ -97,14 +97,6 @@ impl SheetCell {
     }
 }
 
-/// An earlier name, which other programs may use.
-#[doc(hidden)]
-impl SheetCell {
-    pub fn name(&self) -> String {
-        self.address()
-    }
-}
-
 /// A byte range in a source.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Span {
@@ -121,13 +113,6 @@ pub enum Severity {
     Error,
     /// Worth a look; the build continues.
     Warning,
-}
-
-/// An earlier name, which other programs may use.
-#[doc(hidden)]
-#[allow(non_upper_case_globals, reason = "it was a variant")]
-impl Severity {
-    pub const Mistake: Severity = Severity::Error;
 }
 
 /// An error or a warning about an input file.
@@ -177,6 +162,14 @@ impl Source {
     ///
     /// Invalid bytes become `U+FFFD` and are reported as a single error, as are control characters.
     pub fn from_bytes(path: &str, bytes: &[u8], diagnostics: &mut Diagnostics) -> Arc<Source> {
+        let source = Source::decode(path, bytes, diagnostics);
+        source.check_characters(diagnostics);
+        source
+    }
+
+    /// Like [`Source::from_bytes`], but allows control characters.
+    #[doc(hidden)]
+    pub fn decode(path: &str, bytes: &[u8], diagnostics: &mut Diagnostics) -> Arc<Source> {
         let (text, is_valid) = encoding::decode(bytes);
         let text = encoding::normalize_line_endings(text);
 
@@ -198,8 +191,6 @@ impl Source {
             let is_replacement = |ch| ch == char::REPLACEMENT_CHARACTER;
             source.report_first_invalid_char(is_replacement, encoding_error, diagnostics);
         }
-
-        source.check_characters(diagnostics);
         source
     }
 
@@ -230,19 +221,8 @@ impl Source {
         encoding::assemble_file(bytes, segments)
     }
 
-    /// Reports mojibake and control characters.
+    /// Reports control characters.
     pub fn check_characters(self: &Arc<Self>, diagnostics: &mut Diagnostics) {
-        if let Some((range, original)) = encoding::find_mojibake(&self.text) {
-            let garbled = truncate_for_message(&self.text[range.clone()]).into_owned();
-            let intended = truncate_for_message(&original);
-            let message = format!(
-                "`{garbled}` should be `{intended}`; a program read the file in the wrong encoding"
-            );
-            let help = "open the original file as UTF-8 (in Excel: Data, From Text/CSV, 65001), or \
-                        retype these characters";
-            diagnostics.push(Diagnostic::warning(self.span(range), message).help(help));
-        }
-
         self.report_first_invalid_char(
             is_forbidden_control_char,
             control_character_error,

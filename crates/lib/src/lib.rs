@@ -22,14 +22,14 @@
 //! diagnostics instead of a site. Read [`site`] for the inputs and the result, and [`diagnostic`]
 //! for the errors.
 //!
-//! What is documented here keeps working in later versions, and so do the earlier names of these
-//! items. Everything else is internal, and can change at any time.
+//! What is documented here keeps working in later versions. Everything else is internal, and can
+//! change at any time.
 
 #[doc(hidden)]
 pub use {
-    ::verify::authoring, checker, deck, draw, generator::*, protocol, scene, scene::assemble,
-    scene::picture as moment, simulation, story, table, tla, trace, words, workspace,
-    workspace::import, workspace::studio,
+    ::verify, ::verify::authoring, checker, deck, draw, generator::*, protocol, scene,
+    scene::assemble, scene::picture as moment, simulation, story, table, tla, trace, words,
+    workspace, workspace::import, workspace::studio,
 };
 
 /// The command line.
@@ -42,16 +42,14 @@ pub mod cli {
 
 /// Errors and warnings, with their positions in the input.
 pub mod diagnostic {
+    #[doc(hidden)]
+    pub use ::diagnostic::*;
     pub use ::diagnostic::{
         CellWarning, Diagnostic, Diagnostics, Severity, SheetCell, Source, Span, has_errors, report,
     };
-    #[doc(hidden)]
-    pub use ::diagnostic::{CellWarning as Note, Span as Place, has_errors as any_mistake, *};
 
     /// The remedy for an error.
     pub mod help {
-        #[doc(hidden)]
-        pub use ::diagnostic::help::Suggestion as Instead;
         pub use ::diagnostic::help::{Help, Suggestion};
     }
 }
@@ -64,9 +62,9 @@ pub mod site {
     pub use generator::page::chunks::Contents;
     pub use generator::page::context::Card;
     pub use generator::page::course::series::Series;
-    pub use generator::site::{BuildOptions, Folder, Inputs, Progress, ProgressCallback, Site};
     #[doc(hidden)]
-    pub use generator::site::{BuildOptions as Extras, ProgressCallback as OnBuild, *};
+    pub use generator::site::*;
+    pub use generator::site::{BuildOptions, Folder, Inputs, Progress, ProgressCallback, Site};
 
     /// Builds a deck in all its languages and reports to `on_progress` regularly. Adds errors and
     /// warnings to `diagnostics`; returns `None` if there is an error.
@@ -78,21 +76,5 @@ pub mod site {
         let other_decks = None;
         let reader = DeckReader::new(inputs);
         generator::site::build(&reader, other_decks, on_progress, diagnostics)
-    }
-}
-
-// The earlier paths of types that are now in `site`.
-
-#[doc(hidden)]
-pub mod page {
-    pub use generator::page::{chunks as contents, course::series, *};
-}
-
-#[doc(hidden)]
-pub mod verify {
-    pub use ::verify::{SearchMode as Searches, *};
-
-    pub mod session {
-        pub use ::verify::session::{SearchEvent as News, *};
     }
 }

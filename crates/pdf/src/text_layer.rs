@@ -79,9 +79,5 @@ fn write_link(out: &mut fmt::Formatter<'_>, link: &Link, slide: &Slide<'_>) -> f
 /// Escapes a text, and drops control characters and those that XML forbids.
 fn escape_xml(text: &str) -> String {
     let is_dropped = |sign: char| sign.is_control() || matches!(sign, '\u{fffe}' | '\u{ffff}');
-    text.replace(is_dropped, "")
-        .replace('&', "&amp;")
-        .replace('"', "&quot;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
+    quick_xml::escape::partial_escape(text.replace(is_dropped, "")).replace('"', "&quot;")
 }

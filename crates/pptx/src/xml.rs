@@ -28,20 +28,8 @@ pub fn shape_tree(shapes: &str) -> String {
 
 /// Escapes a text or an attribute value, and drops the characters that XML forbids.
 pub fn escape(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for character in text.chars() {
-        match character {
-            '&' => escaped.push_str("&amp;"),
-            '<' => escaped.push_str("&lt;"),
-            '>' => escaped.push_str("&gt;"),
-            '"' => escaped.push_str("&quot;"),
-            '\n' => escaped.push_str("&#10;"),
-            '\t' => escaped.push('\t'),
-            '\0'..'\x20' | '\u{fffe}' | '\u{ffff}' => {}
-            _ => escaped.push(character),
-        }
-    }
-    escaped
+    let is_dropped = |sign| matches!(sign, '\0'..'\t' | '\x0b'..' ' | '\u{fffe}' | '\u{ffff}');
+    quick_xml::escape::escape(text.replace(is_dropped, "")).replace('\n', "&#10;")
 }
 
 /// Converts pixels to English Metric Units.

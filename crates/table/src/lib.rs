@@ -29,7 +29,6 @@ pub mod apostrophe;
 pub mod cells;
 pub mod change;
 pub mod header;
-mod legacy_text;
 mod merge_leftovers;
 pub mod patch;
 pub mod rows;

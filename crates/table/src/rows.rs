@@ -5,7 +5,7 @@
 use crate::apostrophe::escape_for_any_separator;
 use crate::cells::{self, RawCell};
 use crate::header::{TITLE_ROWS_MAX, declared_separator};
-use crate::{legacy_text, sheet};
+use crate::sheet;
 use diagnostic::{Diagnostic, Diagnostics, Source, truncate_for_message};
 
 /// The most characters that a cell of a spreadsheet can hold.
@@ -43,13 +43,12 @@ impl Rows {
                 separator: ',',
             }
         } else {
-            let (text, guess) = legacy_text::decode(bytes);
-            diagnostics.extend(guess.map(|encoding| {
-                let message = format!("this file is not UTF-8, so it is read as {encoding}");
-                let help = "if names look wrong in the result, save the table as “CSV UTF-8”";
-                Diagnostic::warning(start.clone(), message).help(help)
-            }));
-            Rows::parse(&text.replace("\r\n", "\n").replace('\r', "\n"), &names)
+            let n_earlier = diagnostics.len();
+            let source = Source::decode(path, bytes, diagnostics);
+            if diagnostics.len() > n_earlier {
+                return None;
+            }
+            Rows::parse(&source.text, &names)
         };
 
         table.cells.drain(..find_header(&table.cells, &names).0);

@@ -79,8 +79,7 @@ impl Translation {
                 continue;
             };
 
-            // Earlier versions of Synod appended the same text repeatedly, so duplicates are
-            // allowed. The last non-empty translation wins.
+            // Rows are pasted in, so a text may be listed twice. Its last non-empty translation wins.
             let known = texts
                 .entry(normalize_for_lookup(&text.value))
                 .or_insert_with(|| (text.clone(), translation.clone()));
@@ -116,23 +115,6 @@ impl Translation {
             used_keys: RefCell::default(),
             missing: RefCell::default(),
         }
-    }
-
-    /// Gives `text` the translation of its `former` spelling, passed through `adapt`, unless it has
-    /// its own.
-    pub fn carry_over(&mut self, former: &str, text: &str, adapt: impl Fn(&str) -> String) {
-        let [former_key, key] = [former, text].map(normalize_for_lookup);
-        let filled = |key: &str| {
-            let listed = self.texts.get(key);
-            listed.filter(|(_, translation)| !translation.value.trim().is_empty())
-        };
-        if filled(&key).is_none()
-            && let Some((original, mut translation)) = filled(&former_key).cloned()
-        {
-            translation.value = adapt(&translation.value);
-            self.texts.insert(key, (original, translation));
-        }
-        self.used_keys.get_mut().insert(former_key);
     }
 
     /// Looks up a translation, and records the text as used and, if need be, as missing.

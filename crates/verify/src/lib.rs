@@ -72,14 +72,6 @@ pub enum SearchMode {
     CachedOnly,
 }
 
-/// Earlier names, which other programs may use.
-#[doc(hidden)]
-#[allow(non_upper_case_globals, reason = "they were variants")]
-impl SearchMode {
-    pub const Now: SearchMode = SearchMode::Run;
-    pub const Later: SearchMode = SearchMode::CachedOnly;
-}
-
 /// How much a build may search. Each scene also has limits of its own.
 #[derive(Clone, Copy, Debug)]
 pub struct Budget {

@@ -96,7 +96,6 @@ pub enum Request {
     /// Changes a text of `deck.toml`.
     SetSetting(SetSettingRequest),
     /// Changes a text field.
-    #[serde(alias = "change")]
     SetText(SetTextRequest),
     /// Changes a text file.
     SaveFile(SaveFileRequest),
@@ -117,7 +116,6 @@ pub enum Request {
     /// Adds the pages of a PDF after the slide in the envelope, or updates them.
     ImportPdf { document: PdfDocument },
     /// Moves, copies, hides, removes or adds a slide.
-    #[serde(alias = "slide")]
     ChangeSlide(ChangeSlideRequest),
     /// Adds a slide with a run that breaks a claim.
     AddCounterexample(AddCounterexampleRequest),

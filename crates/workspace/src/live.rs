@@ -54,7 +54,6 @@ pub struct LiveStatus {
     /// The pages of the slides in order, followed by those of each translation.
     pub slides: Vec<String>,
     /// The errors in the current files, as text. Empty if there are none.
-    #[serde(rename = "mistakes")]
     pub errors: String,
     /// A scene that replays the first counterexample, as TOML for `scenes.toml`.
     pub scene: Option<String>,

@@ -96,7 +96,7 @@ impl SceneTable<'_> {
             SceneKey::Registers => !has_protocol,
             _ => match key.spec().protocol {
                 ProtocolUse::Optional => true,
-                ProtocolUse::Required | ProtocolUse::Expected => has_protocol,
+                ProtocolUse::Required => has_protocol,
                 ProtocolUse::Forbidden => !has_protocol,
             },
         }

@@ -235,9 +235,8 @@ pub fn remove_stale_staging_folders(folder: &Path) {
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
         if name.starts_with(STAGING_AFFIXES.0) && name.ends_with(STAGING_AFFIXES.1) {
-            let path = entry.path();
-            // The drafts of earlier versions are files. Links are removed, not followed.
-            let _ = fs::remove_dir_all(&path).or_else(|_| fs::remove_file(&path));
+            // Links are removed, not followed.
+            let _ = fs::remove_dir_all(entry.path());
         }
     }
 }

@@ -7,48 +7,48 @@ use generator::archive::Files;
 use std::path::Path;
 
 const PAGE: &str = "index.html";
-/// The files in the folder of a version, which the page names. Older studios have them beside it.
-const VERSIONED_FILES: [&str; 7] = [
+/// The files in the folder of a version, which the page names.
+const VERSIONED_FILES: [&str; 9] = [
     "code.js",
     "edit.js",
     "lessons.tar.xz",
     "loader.js",
     "main.js",
+    "pdf.wasm.xz",
+    "pdf_worker.js",
     "synod.wasm.xz",
     "worker.js",
 ];
-/// Older studios lack these two groups of files.
-const PDF_FILES: [&str; 2] = ["pdf.wasm.xz", "pdf_worker.js"];
-const LICENCES: [&str; 3] = ["LICENSE-APACHE", "LICENSE-MIT", "THIRD-PARTY-NOTICES.txt"];
+/// The files beside the page.
+const SHARED_FILES: [&str; 4] = [
+    "service.js",
+    "LICENSE-APACHE",
+    "LICENSE-MIT",
+    "THIRD-PARTY-NOTICES.txt",
+];
 /// The maximum size of a file, in bytes.
 const BYTES_MAX: u64 = 1 << 24;
 
 /// Reads the page and the files of its version, by their paths. The folder may have others, too.
 pub fn read_studio_files(folder: &Path) -> Result<Files, Failure> {
-    let read = |name: &str| disk::read_file_with_limit(&folder.join(name), BYTES_MAX);
-    let require = |name: &str| {
-        read(name)?.ok_or_else(|| {
-            let folder = folder.shown();
-            Failure::System(format!(
-                "`{folder}` has no {name}; unzip a release's studio there, or build it with \
-                 `src/studio/build {folder}`"
-            ))
-        })
+    let missing = |name: &str| {
+        let folder = folder.shown();
+        Failure::System(format!(
+            "`{folder}` has no {name}; unzip a release's studio there, or build it with \
+             `src/studio/build {folder}`"
+        ))
+    };
+    let read = |name: &str| {
+        disk::read_file_with_limit(&folder.join(name), BYTES_MAX)?.ok_or_else(|| missing(name))
     };
 
-    let mut files = Files::new();
-    for name in [PAGE, "service.js"] {
-        files.insert(name.to_string(), require(name)?);
-    }
-    let version = find_version(&String::from_utf8_lossy(&files[PAGE]));
-    let prefix = version.map(|name| format!("{name}/")).unwrap_or_default();
-    for name in VERSIONED_FILES.map(|name| format!("{prefix}{name}")) {
-        let bytes = require(&name)?;
+    let page = read(PAGE)?;
+    let version = find_version(&String::from_utf8_lossy(&page)).ok_or_else(|| missing("studio"))?;
+    let mut files = Files::from([(PAGE.to_string(), page)]);
+    let versioned = VERSIONED_FILES.map(|name| format!("{version}/{name}"));
+    for name in SHARED_FILES.map(String::from).into_iter().chain(versioned) {
+        let bytes = read(&name)?;
         files.insert(name, bytes);
-    }
-    let optional = PDF_FILES.map(|name| format!("{prefix}{name}"));
-    for name in optional.into_iter().chain(LICENCES.map(String::from)) {
-        files.extend(read(&name)?.map(|bytes| (name, bytes)));
     }
     Ok(files)
 }
@@ -63,7 +63,7 @@ fn find_version(page: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{PAGE, VERSIONED_FILES, read_studio_files};
+    use super::{PAGE, SHARED_FILES, VERSIONED_FILES, read_studio_files};
     use std::fs;
 
     #[test]
@@ -74,8 +74,10 @@ mod tests {
             fs::create_dir_all(path.parent().expect("it is inside")).expect("it can be made");
             fs::write(path, text).expect("it can be written");
         };
-        write("service.js", "");
-        for prefix in ["", "v-0a/", "v-1b/"] {
+        for name in SHARED_FILES {
+            write(name, "");
+        }
+        for prefix in ["v-0a/", "v-1b/"] {
             write(PAGE, &format!("<script src=\"{prefix}main.js\"></script>"));
             assert!(read_studio_files(folder.path()).is_err());
 
@@ -85,7 +87,7 @@ mod tests {
             }
             let files = read_studio_files(folder.path()).ok();
             let files = files.expect("it is complete");
-            assert_eq!(files.len(), names.len() + 2);
+            assert_eq!(files.len(), 1 + SHARED_FILES.len() + names.len());
             assert!(names.iter().all(|name| files.contains_key(name)));
         }
     }

@@ -29,8 +29,6 @@ in_engine! { chromium, CHROMIUM:
     journeys::editor_gets_the_keyboard_focus,
     journeys::reports_files_left_out_of_a_copy,
     versions::upgrades_behind_a_cache,
-    versions::upgrades_from_the_released_studios,
-    versions::old_tab_keeps_its_scripts_and_its_lesson,
     versions::removed_lesson_is_not_shown_as_saved,
     versions::list_has_the_date_of_the_last_edit,
     versions::opens_the_storage_of_the_second_studio,
@@ -42,7 +40,6 @@ in_other_engines! {
     journeys::closed_lesson_links_back,
     journeys::imports_a_pdf,
     versions::upgrades_behind_a_cache,
-    versions::upgrades_from_the_released_studios,
 }
 
 // WebKit's driver cannot stay in the editor's frame.

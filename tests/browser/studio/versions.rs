@@ -17,10 +17,6 @@ use synod::archive::Files;
 /// What GitHub Pages sends.
 const TEN_MINUTES: &str = "Cache-Control: max-age=600\r\n";
 const NEXT_VERSION: &str = "v-0123456789abcdef";
-const FIRST_SERVICE: &str = include_str!("../../kept/first-studio-service.js");
-const SECOND_SERVICE: &str = include_str!("../../kept/second-studio-service.js");
-/// The contents of the files of an old studio, which the new one must never run.
-const OLD_SCRIPT: &str = "throw new Error('of the old studio')";
 
 /// An open tab goes on with its own files after the website has replaced them. The next visit gets
 /// the new version at once, which then also opens without a network.
@@ -76,64 +72,7 @@ pub async fn upgrades_behind_a_cache(browser: &mut Browser) {
     discard_network_errors(browser).await;
 }
 
-/// One reload leads from each released studio to this one, although the browser's cache and the old
-/// service worker still have the old files.
-pub async fn upgrades_from_the_released_studios(browser: &mut Browser) {
-    for service in [FIRST_SERVICE, SECOND_SERVICE] {
-        let host = open_old_studio(browser, service).await;
-        host.website().files = studio_files();
-        browser
-            .eval("(setTimeout(() => location.reload()), true)")
-            .await;
-        // The driver does not wait for this reload, and the buttons are there before their script.
-        browser.wait_for("!!document.querySelector('#new')").await;
-        browser.wait_until_settled().await;
-        browser.click("#new").await;
-        wait_for_slide(browser, EXAMPLE_TITLE).await;
-        wait_until_removed_from_cache(browser, "synod.wasm.xz").await;
-        discard_network_errors(browser).await;
-    }
-}
-
-/// A tab of the first studio keeps its scripts and its lesson, while a new one is open beside it.
-pub async fn old_tab_keeps_its_scripts_and_its_lesson(browser: &mut Browser) {
-    let host = open_old_studio(browser, FIRST_SERVICE).await;
-    let old_tab = browser.client.window().await.expect("there is a window");
-    host.website().files = studio_files();
-    host.website().held = Some(format!("{FOLDER}service.js"));
-    let new_tab = open_tab(browser, &studio_url(&host, "?new")).await;
-    let note_change =
-        "navigator.serviceWorker.oncontrollerchange = () => window.changed = performance.now()";
-    browser.eval(&format!("({note_change}, true)")).await;
-    browser.click("#new").await;
-    host.website().held = None;
-    wait_for_slide(browser, EXAMPLE_TITLE).await;
-    // A request that meets the change of workers may never end.
-    let early = "performance.getEntriesByType('resource')
-        .filter((it) => it.startTime < changed).map((it) => it.name.split('/').pop())";
-    assert_eq!(browser.eval(early).await, json!(["main.js"]));
-    wait_until_cached(browser).await;
-    let id = browser.eval("location.hash.split(/[#/]/)[1]").await;
-    click_in_editor(browser, "All lessons").await;
-
-    switch_to(browser, old_tab).await;
-    browser.eval(&format!("openLesson({id})")).await;
-    for path in [
-        "'worker.js'".to_string(),
-        format!("`deck/${{{id}}}/.edit.js`"),
-    ] {
-        let text = format!("fetch({path}, {{ cache: 'reload' }}).then((it) => it.text())");
-        assert_eq!(browser.eval(&text).await, OLD_SCRIPT);
-    }
-
-    switch_to(browser, new_tab).await;
-    browser.wait_until_settled().await;
-    browser.click("#lessons button").await;
-    wait_for_message(browser, "open in another tab").await;
-    discard_network_errors(browser).await;
-}
-
-/// Another tab cannot remove an open lesson. If an older studio does that anyway, nothing claims to
+/// Another tab cannot remove an open lesson. If it is removed anyway, nothing claims to
 /// be saved, and the lesson can still be exported.
 pub async fn removed_lesson_is_not_shown_as_saved(browser: &mut Browser) {
     let (host, editor) = begin_lesson(browser, "#new").await;
@@ -213,33 +152,6 @@ pub async fn opens_the_storage_of_the_second_studio(browser: &mut Browser) {
         expected.remove(name);
     }
     assert!(saved == expected, "{}", json!(Vec::from_iter(saved.keys())));
-}
-
-/// Visits a website that allows caching, and has a studio with this service worker.
-async fn open_old_studio(browser: &Browser, service: &str) -> Host {
-    let page = "<!doctype html><link rel=icon href=data:,><body>\
-        <script type=module src=main.js></script>";
-    let own = [
-        ("index.html", page),
-        ("main.js", include_str!("../old_studio.js")),
-        ("service.js", service),
-    ];
-    let others = [
-        "loader.js",
-        "worker.js",
-        "edit.js",
-        "code.js",
-        "synod.wasm.xz",
-    ];
-    let files = own.into_iter().chain(others.map(|name| (name, OLD_SCRIPT)));
-    let files = files.map(|(name, text)| (format!("{FOLDER}{name}"), text.into()));
-    let host = Host::start(files.collect());
-    host.website().headers = TEN_MINUTES;
-    browser.open(&studio_url(&host, "")).await;
-    browser
-        .wait_for("document.body.className === 'cached'")
-        .await;
-    host
 }
 
 async fn click_in_editor(browser: &Browser, name: &str) {

@@ -11,6 +11,7 @@ use crate::caption::tree::{Kind, LoadedImage, Node, Tree};
 use crate::code::highlight::escape_html;
 use crate::links;
 use crate::measure::bold_text_width;
+use quick_xml::escape::partial_escape;
 
 /// Returns the name of the colour for a bold text that is a value.
 pub type FindFill<'a> = &'a dyn Fn(&str) -> Option<&'static str>;
@@ -114,17 +115,8 @@ impl HtmlWriter<'_> {
         n_bytes
     }
 
-    fn write_text(&mut self, mut text: &str) {
-        while let Some(offset) = memchr::memchr3(b'&', b'<', b'>', text.as_bytes()) {
-            let entity = match text.as_bytes()[offset] {
-                b'&' => "&amp;",
-                b'<' => "&lt;",
-                _ => "&gt;",
-            };
-            self.html.extend([&text[..offset], entity]);
-            text = &text[offset + 1..];
-        }
-        self.html.push_str(text);
+    fn write_text(&mut self, text: &str) {
+        self.html.push_str(&partial_escape(text));
     }
 
     /// Wraps an image with a width, so that the style can apply that.

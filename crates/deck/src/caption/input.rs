@@ -34,8 +34,8 @@ pub(crate) struct Input<'a> {
 
 impl Input<'_> {
     /// Returns whether the text is lenient: invalid markup is shown literally, with a warning
-    /// instead of an error. That applies to the texts that earlier versions did not treat as
-    /// Markdown, so that old decks build.
+    /// instead of an error. That applies to titles and notes, which authors often type as plain
+    /// text.
     pub fn tolerates_invalid_markup(&self) -> bool {
         matches!(self.kind, TextKind::Line | TextKind::Notes)
     }

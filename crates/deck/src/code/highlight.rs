@@ -3,6 +3,7 @@
 //! Colours come from plain elements, to keep pages small: `<b>` is a keyword, `<i>` quoted text,
 //! `<em>` a comment, `<u>` a label. Roles have the same colours as in captions.
 
+use crate::markdown::html_tags::decode_entities;
 use diagnostic::Source;
 use protocol::highlight::{Highlight, highlight_line};
 use std::ops::Range;
@@ -50,10 +51,10 @@ pub fn highlight_protocol_line<'c>(
 
 /// Escapes a text for the content of an element. Quotation marks stay, so attributes need more.
 pub fn escape_html(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;")
+    quick_xml::escape::minimal_escape(text).into_owned()
 }
 
-/// Returns the characters of a formula or of highlighted code, without the markup.
+/// Returns the characters of HTML that Synod has written, without the markup.
 pub fn html_to_plain_text(html: &str) -> String {
     let mut parts = html.split('<');
     let mut text = parts.next().unwrap_or_default().to_string();
@@ -62,8 +63,9 @@ pub fn html_to_plain_text(html: &str) -> String {
             text.push_str(after_tag);
         }
     }
-    text.replace("&lt;", "<")
-        .replace("&gt;", ">")
-        .replace("&nbsp;", "\u{a0}")
-        .replace("&amp;", "&")
+    if text.contains('&') {
+        decode_entities(&text)
+    } else {
+        text
+    }
 }

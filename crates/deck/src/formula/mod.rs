@@ -70,8 +70,9 @@ pub(crate) fn latex_to_mathml(
     }
 }
 
-/// Decodes the entities in a formula that has been stored as HTML, such as `a &lt; b`.
-pub(crate) fn decode_entities(latex: &str) -> String {
+/// Decodes the entities in a formula or a link that has been stored as HTML, such as `a &lt; b`.
+/// Both have ampersands of their own, so an entity counts only with its semicolon.
+pub fn decode_entities(latex: &str) -> String {
     let mut parts = latex.split('&');
     let mut output = parts.next().unwrap_or_default().to_string();
     for part in parts {

@@ -191,8 +191,6 @@ fn number_attribute(attributes: &Attributes, name: &str) -> f64 {
 
 /// Control characters are left out, because a page must not contain them.
 fn unescape_xml(text: &str) -> String {
-    let text = text.replace(char::is_control, "").replace("&quot;", "\"");
-    text.replace("&lt;", "<")
-        .replace("&gt;", ">")
-        .replace("&amp;", "&")
+    let text = quick_xml::escape::unescape(text).unwrap_or(text.into());
+    text.replace(char::is_control, "")
 }

@@ -3,6 +3,7 @@
 //!
 //! This only decides what the author has meant. Where an element ends is up to the parser.
 
+use crate::code::highlight::escape_html;
 use crate::markdown::css_allowed::find_unsafe_styles;
 use crate::markdown::html_cleanup::is_link_within_site;
 use crate::markdown::html_hidden::{Visibility, is_plainly_hidden};
@@ -255,7 +256,7 @@ impl<'a> MixedText<'a> {
         } else {
             text
         };
-        lines.replace('&', "&amp;").replace('<', "&lt;")
+        escape_html(lines)
     }
 
     fn source(&self, tag: &FoundTag) -> &'a str {

@@ -1,5 +1,6 @@
 //! Reads the styles and classes that change what pasted HTML says.
 
+use crate::code::highlight::escape_html;
 use crate::markdown::html_tags::{FoundTag, decode_entities};
 
 /// Characters, and what the font Symbol shows for them.
@@ -52,7 +53,7 @@ pub(crate) fn convert_symbol_font(text: &str) -> String {
             .map_or(sign, |pair| pair.1)
     };
     let shown: String = decode_entities(text).chars().map(convert).collect();
-    shown.replace('&', "&amp;").replace('<', "&lt;")
+    escape_html(&shown)
 }
 
 /// Returns the level of a paragraph that is a list item in Word.

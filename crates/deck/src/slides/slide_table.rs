@@ -19,7 +19,6 @@ use std::sync::Arc;
 use table::cells::RawCell;
 use table::header::bare_name;
 use table::schema::FoundColumn;
-use table::translation::Translation;
 use table::tsv::{self, Table};
 
 const PARAGRAPH_BREAK: &str = "\n\n";
@@ -168,53 +167,6 @@ impl JoinedTable {
             cells.insert(0, (own_name.to_string(), left_over));
         }
         cells
-    }
-
-    /// Applies the translations that list a caption as earlier versions joined it: without sides,
-    /// letters of choices or added bullets.
-    pub fn carry_over_translations(
-        &self,
-        translation: &mut Translation,
-        files: &BTreeMap<String, Vec<u8>>,
-    ) {
-        if !self.has_caption_in_parts() {
-            return;
-        }
-        let mut parts: Vec<&CaptionPart> = self.parts.iter().collect();
-        parts.sort_by_key(|part| (part.plain_use(), part.position));
-
-        for (index, row) in self.table.rows.iter().enumerate() {
-            let Some(caption) = self.table.cell(row, SlideColumn::Subtitle as usize) else {
-                continue;
-            };
-            let cells = self.table.raw_cells_of_row_at(row.start);
-            let mut texts = Vec::new();
-            let mut n_front_images = 0;
-            for part in &parts {
-                if let Some(cell) = cells.get(part.position)
-                    && self.is_shown(part.position, cell, files, &mut Vec::new())
-                {
-                    texts.push((
-                        part.plain_use(),
-                        cell.text(&self.table.source.text).to_string(),
-                    ));
-                    n_front_images +=
-                        usize::from(part.is_on_front && part.column_use == ColumnUse::Image);
-                }
-            }
-
-            let former = match &texts[..] {
-                [(only, text)] if parts.len() == 1 && only.is_text() => text.clone(),
-                _ => join_parts(texts.into_iter()),
-            };
-            translation.carry_over(&former, caption.text, |translated| {
-                if self.has_front(index) {
-                    insert_pause(translated, n_front_images)
-                } else {
-                    translated.to_string()
-                }
-            });
-        }
     }
 
     /// Adds a cell for each of `parts`. Returns what is left over if none of them takes any text.
@@ -400,23 +352,6 @@ fn is_image_of_answer(column: &FoundColumn) -> bool {
             let meanings = [first, second].map(meaning_of);
             meanings.contains(&Some(Meaning::Answer)) && meanings.contains(&Some(Meaning::Image))
         })
-}
-
-/// Divides a translated card that has no sides. Any of its words may be the answer, so only the
-/// images at its end move before the pause.
-fn insert_pause(caption: &str, n_front_images: usize) -> String {
-    let caption = br_tags_to_newlines(caption);
-    let paragraphs: Vec<&str> = caption.trim().split(PARAGRAPH_BREAK).collect();
-    let last = paragraphs.iter().rev().take(n_front_images);
-    let n_images = last
-        .take_while(|text| text.starts_with("![") && !text.contains('\n'))
-        .count();
-    let (back, front) = paragraphs.split_at(paragraphs.len() - n_images);
-    if back.is_empty() {
-        return caption;
-    }
-    let card = front.join(PARAGRAPH_BREAK) + PAUSE + &back.join(PARAGRAPH_BREAK);
-    card.trim_start().to_string()
 }
 
 /// Returns the Markdown for these cells.

@@ -8,6 +8,7 @@ mod rules;
 use crate::markup::cascade::CascadedStyle;
 use crate::markup::rules::SvgAttribute;
 use crate::style::look::RoleLooks;
+use quick_xml::escape::escape;
 use std::fmt::Write;
 use svg::node::{Attributes, Node};
 
@@ -124,28 +125,8 @@ fn open_start_tag(output: &mut String, tag_name: &str, mut attributes: Vec<SvgAt
 
     output.extend(["<", tag_name]);
     for (name, value) in attributes {
-        output.extend([" ", name, "=\""]);
-        write_escaped(output, value);
-        output.push('"');
+        output.extend([" ", name, "=\"", &escape(value), "\""]);
     }
-}
-
-/// Writes an attribute value, escaped.
-fn write_escaped(output: &mut String, value: &str) {
-    let mut from = 0;
-    for (offset, byte) in value.bytes().enumerate() {
-        let escaped = match byte {
-            b'&' => "&amp;",
-            b'<' => "&lt;",
-            b'>' => "&gt;",
-            b'"' => "&quot;",
-            b'\'' => "&apos;",
-            _ => continue,
-        };
-        output.extend([&value[from..offset], escaped]);
-        from = offset + 1;
-    }
-    output.push_str(&value[from..]);
 }
 
 #[cfg(test)]

@@ -168,10 +168,8 @@ fn flatten(element: &dyn Node, elements: &mut Vec<Attributes>) {
 
 /// The `svg` crate gives out the text of a node only as markup.
 fn unescape(markup: &str) -> String {
-    markup
-        .replace("&lt;", "<")
-        .replace("&gt;", ">")
-        .replace("&amp;", "&")
+    let text = quick_xml::escape::unescape(markup);
+    text.unwrap_or(markup.into()).into_owned()
 }
 
 /// Adds the classes by which the style sheets mark new and wrong values.

@@ -55,9 +55,9 @@ pub(crate) fn lighten(colour: &str) -> String {
     })
 }
 
-/// Mixes two colours in equal parts. Returns the first unless both are `#rrggbb`.
+/// Mixes two colours in equal parts. Returns the first unless both can be parsed.
 pub(crate) fn mix(one: &str, other: &str) -> String {
-    let (Some(first), Some(second)) = (parse_hex_colour(one), parse_hex_colour(other)) else {
+    let (Some(first), Some(second)) = (parse_colour(one), parse_colour(other)) else {
         return one.to_string();
     };
     let [red, green, blue] = [0, 1, 2].map(|channel| first[channel].midpoint(second[channel]));
@@ -74,23 +74,19 @@ pub fn resolve_light_dark(value: &str) -> [String; 2] {
     [light, dark]
 }
 
-/// Changes each channel of `#rrggbb`. A colour in another notation stays as it is.
+/// Changes each channel of a colour. One that cannot be parsed stays as it is.
 fn map_channels(colour: &str, change: fn(u32) -> u32) -> String {
-    let Some(channels) = parse_hex_colour(colour) else {
+    let Some(channels) = parse_colour(colour) else {
         return colour.to_string();
     };
     let [red, green, blue] = channels.map(u32::from).map(change);
     format!("#{red:02x}{green:02x}{blue:02x}")
 }
 
-/// Parses `#rrggbb` into its channels.
-fn parse_hex_colour(colour: &str) -> Option<[u8; 3]> {
-    let digits = colour.strip_prefix('#')?;
-    if digits.len() != "rrggbb".len() {
-        return None;
-    }
-    let [_, red, green, blue] = u32::from_str_radix(digits, 16).ok()?.to_be_bytes();
-    Some([red, green, blue])
+/// Parses an opaque colour of CSS into red, green and blue.
+pub fn parse_colour(colour: &str) -> Option<[u8; 3]> {
+    let [red, green, blue, opacity] = csscolorparser::parse(colour).ok()?.to_rgba8();
+    (opacity == u8::MAX).then_some([red, green, blue])
 }
 
 #[cfg(test)]

@@ -109,14 +109,6 @@ impl Inputs {
     }
 }
 
-/// An earlier name, which other programs may use.
-#[doc(hidden)]
-impl Inputs {
-    pub fn searched(&self) -> impl Iterator<Item = (&String, &Vec<u8>)> {
-        self.search_input_files()
-    }
-}
-
 /// The optional parts of a build.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct BuildOptions {

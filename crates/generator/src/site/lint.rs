@@ -18,6 +18,7 @@ use diagnostic::{Diagnostic, Diagnostics, Source, truncate_for_message};
 use draw::layout::value_size::value_width_percent;
 use draw::number::Percent;
 use draw::storyboard::{Storyboard, Storyboards};
+use draw::style::theme::parse_colour;
 use draw::style::theme::parse_theme_colours;
 use protocol::format;
 use protocol::program::{Rule, Trigger};
@@ -626,19 +627,6 @@ fn warn_if_one_by_one_has_no_effect(
     diagnostics.push(Diagnostic::warning(slide.span.clone(), message).help(help));
 }
 
-/// Parses `#rrggbb` or `#rgb` into red, green and blue.
-fn parse_hex_colour(colour: &str) -> Option<[u8; 3]> {
-    let digits = colour.strip_prefix('#')?;
-    let digits: String = match digits.len() {
-        3 => digits.chars().flat_map(|digit| [digit, digit]).collect(),
-        6 => digits.to_string(),
-        _ => return None,
-    };
-
-    let channel = |offset: usize| u8::from_str_radix(digits.get(offset..offset + 2)?, 16).ok();
-    Some([channel(0)?, channel(2)?, channel(4)?])
-}
-
 /// Warns about text colours with too little contrast, in light and in dark mode.
 fn warn_about_low_contrast(theme: &Arc<Source>, diagnostics: &mut Diagnostics) {
     let colours = parse_theme_colours(&theme.text);
@@ -667,8 +655,8 @@ fn warn_about_low_contrast(theme: &Arc<Source>, diagnostics: &mut Diagnostics) {
         for (mode_index, mode) in ["light", "dark"].into_iter().enumerate() {
             let span = theme.span(own.range.clone());
             let (Some(background), Some(foreground)) = (
-                parse_hex_colour(&background.modes[mode_index]),
-                parse_hex_colour(&foreground.modes[mode_index]),
+                parse_colour(&background.modes[mode_index]),
+                parse_colour(&foreground.modes[mode_index]),
             ) else {
                 let message = format!("cannot check the contrast of `{text}` on `{ground}`");
                 let help = "write colours as `#rrggbb`";
@@ -713,7 +701,7 @@ fn relative_luminance(colour: [u8; 3]) -> f64 {
 
 #[cfg(test)]
 mod tests {
-    use super::{contrast_ratio, parse_hex_colour};
+    use super::{contrast_ratio, parse_colour};
 
     #[test]
     fn contrast_ratios_match_wcag() {
@@ -723,11 +711,11 @@ mod tests {
             ("#767676", "#fff", 4.54),
             ("#777", "#fff", 4.48),
         ] {
-            let colour = |text| parse_hex_colour(text).expect("it is a colour");
+            let colour = |text| parse_colour(text).expect("it is a colour");
             let ratio = contrast_ratio(colour(one), colour(other));
             assert!((ratio - expected).abs() < 0.01, "{one} on {other}: {ratio}");
         }
-        assert_eq!(parse_hex_colour("red"), None);
-        assert_eq!(parse_hex_colour("#12"), None);
+        assert_eq!(parse_colour("#f008"), None);
+        assert_eq!(parse_colour("#12"), None);
     }
 }

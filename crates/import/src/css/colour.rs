@@ -1,7 +1,5 @@
 //! Parses the colours of CSS, and tells whether one can be seen on another.
 
-use cssparser::color::{parse_hash_color, parse_named_color};
-
 /// The maximum difference in a channel, out of 255, at which text cannot be read.
 const INVISIBLE_MAX: f64 = 16.0;
 const CHANNEL_MAX: f64 = 255.0;
@@ -25,20 +23,15 @@ impl Colour {
         Colour { channels, alpha }
     }
 
-    /// Parses a name, `#…`, `rgb(…)` or `hsl(…)`.
+    /// Parses a colour in any notation of CSS.
     pub fn parse(text: &str) -> Option<Colour> {
-        let text = text.trim();
-        let (red, green, blue, alpha) = if let Some(hex) = text.strip_prefix('#') {
-            parse_hash_color(hex.as_bytes()).ok()?
-        } else if let Some((name, arguments)) = text.split_once('(') {
-            return Colour::parse_function(name, arguments.strip_suffix(')')?);
-        } else if text == "transparent" {
-            (0, 0, 0, 0.0)
-        } else {
-            let (red, green, blue) = parse_named_color(text).ok()?;
-            (red, green, blue, 1.0)
-        };
-        Some(Colour::new([red, green, blue].map(f64::from), alpha.into()))
+        // The library also takes digits without `#`, which browsers ignore.
+        if text.trim().bytes().all(|byte| byte.is_ascii_hexdigit()) {
+            return None;
+        }
+        let colour = csscolorparser::parse(text).ok()?.clamp();
+        let [red, green, blue, _] = colour.to_rgba8().map(f64::from);
+        Some(Colour::new([red, green, blue], colour.a.into()))
     }
 
     /// Returns what is seen where it covers `below`. `None` stands for an unknown colour.
@@ -76,49 +69,4 @@ impl Colour {
         let [red, green, blue] = self.channels;
         format!("rgb({red},{green},{blue})")
     }
-
-    fn parse_function(name: &str, arguments: &str) -> Option<Colour> {
-        let words: Vec<&str> = arguments
-            .split([',', ' ', '/'])
-            .filter(|word| !word.is_empty())
-            .collect();
-        let (components, rest) = words.split_first_chunk::<3>()?;
-
-        let channels = match name {
-            "rgb" | "rgba" => {
-                let [red, green, blue] = components.map(|word| parse_number(word, CHANNEL_MAX));
-                [red?, green?, blue?]
-            }
-            "hsl" | "hsla" => {
-                let [hue, saturation, lightness] = components;
-                hsl_to_rgb(
-                    parse_number(hue.trim_end_matches("deg"), 360.0)?,
-                    parse_number(saturation, 1.0)?,
-                    parse_number(lightness, 1.0)?,
-                )
-            }
-            _ => return None,
-        };
-        let alpha = rest.first().and_then(|word| parse_number(word, 1.0));
-        Some(Colour::new(channels, alpha.unwrap_or(1.0)))
-    }
-}
-
-/// Parses a number, or a percentage of `full`.
-pub fn parse_number(text: &str, full: f64) -> Option<f64> {
-    match text.strip_suffix('%') {
-        Some(percent) => Some(percent.parse::<f64>().ok()? * full / 100.0),
-        None => text.parse().ok(),
-    }
-}
-
-/// Converts HSL to RGB. The colour wheel is divided into 12 sectors of 30 degrees, over which each
-/// channel follows the same trapezoid wave, a third of a turn apart from the other two.
-fn hsl_to_rgb(hue_degrees: f64, saturation: f64, lightness: f64) -> [f64; 3] {
-    let amplitude = saturation * lightness.min(1.0 - lightness);
-    [0.0, 8.0, 4.0].map(|phase| {
-        let sector = (phase + hue_degrees / 30.0).rem_euclid(12.0);
-        let wave = (sector - 3.0).min(9.0 - sector).clamp(-1.0, 1.0);
-        CHANNEL_MAX * (lightness - amplitude * wave)
-    })
 }

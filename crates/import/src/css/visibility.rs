@@ -1,6 +1,5 @@
 //! Tells whether the audience sees an element, and whether it appears later than its slide.
 
-use crate::css::colour::parse_number;
 use crate::css::length::Length;
 use crate::dom::{Element, is_one_of};
 use crate::text::strip_around;
@@ -46,7 +45,13 @@ pub fn hides(property: &str, value: &str) -> bool {
         "visibility" => is_one_of(value, "hidden collapse"),
         "opacity" | "font-size" => {
             let without_unit = value.trim_end_matches(char::is_alphabetic);
-            parse_number(without_unit, 1.0).is_some_and(|number| number <= NEARLY_ZERO)
+            let (digits, full) = match without_unit.strip_suffix('%') {
+                Some(percent) => (percent, 100.0),
+                None => (without_unit, 1.0),
+            };
+            digits
+                .parse::<f64>()
+                .is_ok_and(|number| number / full <= NEARLY_ZERO)
         }
         "filter" => {
             let radius = strip_around(value, "blur(", ")").and_then(Length::parse);

@@ -1,95 +1,32 @@
-//! Turns the regular expression of a separator, such as `^(Speaker|Say):`, into its lines.
-//!
-//! A recursive descent enumerates the texts that the pattern matches: a sequence stands for the
-//! Cartesian product of its parts, and an alternation for their union.
+//! Matches lines against the regular expression of a separator, such as `^(Speaker|Say):`.
 
-use std::collections::BTreeSet;
-use std::iter::Peekable;
-use std::str::Chars;
+use fancy_regex::Regex;
 
-/// The maximum number of texts that a pattern stands for.
-const TEXTS_MAX: usize = 256;
-/// The maximum depth of groups.
-const DEPTH_MAX: usize = 8;
+/// A line is matched between these, because a pattern may ask for blank lines around it.
+const LINE_BREAKS: &str = "\n\n\n\n\n\n\n\n";
 
-/// Returns the lines that a pattern matches, the longest first. A repetition counts at most once.
-pub fn expand(pattern: &str) -> Vec<String> {
-    let texts = expand_group(&mut pattern.chars().peekable(), 0);
-    let lines = texts.iter().map(|text| text.trim().to_string());
-    let mut lines: Vec<String> = lines.filter(|line| !line.is_empty()).collect();
-    lines.sort_by_key(|line| std::cmp::Reverse(line.len()));
-    lines
-}
+/// The pattern of a separator. An empty one matches no line.
+pub struct Pattern(Option<Regex>);
 
-/// Returns the texts that the rest of a group matches, and consumes its closing bracket.
-fn expand_group(chars: &mut Peekable<Chars<'_>>, depth: usize) -> BTreeSet<String> {
-    let mut earlier_alternatives = BTreeSet::new();
-    let mut texts = only_empty_text();
-    while let Some(ch) = chars.next() {
-        if ch == ')' && depth > 0 {
-            break;
+impl Pattern {
+    /// Compiles a pattern with flags such as `mi`. An invalid one stands for its own text.
+    pub fn new(pattern: &str, flags: &str) -> Pattern {
+        if pattern.is_empty() {
+            return Pattern(None);
         }
-        if ch == '|' {
-            earlier_alternatives.extend(texts);
-            texts = only_empty_text();
-            continue;
-        }
-
-        let mut endings = expand_atom(ch, chars, depth);
-        let quantifier = chars.next_if(|next| "?*+".contains(*next));
-        if matches!(quantifier, Some('?' | '*')) {
-            endings.insert(String::new());
-        }
-        texts = texts
-            .iter()
-            .flat_map(|text| endings.iter().map(move |ending| format!("{text}{ending}")))
-            .take(TEXTS_MAX)
-            .collect();
+        let pattern = pattern.replace("\\r", "\\n").replace('\r', "\n");
+        let compile = |pattern: &str| Regex::new(&format!("(?{flags}){pattern}")).ok();
+        let literal = || compile(&fancy_regex::escape(pattern.trim_matches(['^', '$'])));
+        Pattern(compile(&pattern).or_else(literal))
     }
 
-    earlier_alternatives
-        .into_iter()
-        .chain(texts)
-        .take(TEXTS_MAX)
-        .collect()
-}
-
-/// Returns the texts for the group, class, anchor or character that begins with `first`.
-fn expand_atom(first: char, chars: &mut Peekable<Chars<'_>>, depth: usize) -> BTreeSet<String> {
-    match first {
-        '(' if depth < DEPTH_MAX => {
-            // The `?:` of a group that captures nothing is skipped.
-            if chars.next_if_eq(&'?').is_some() {
-                chars.next();
-            }
-            expand_group(chars, depth + 1)
-        }
-        '[' => {
-            let mut members = BTreeSet::new();
-            while let Some(ch) = chars.next()
-                && ch != ']'
-            {
-                members.insert(read_character(ch, chars));
-            }
-            members
-        }
-        '^' | '$' => only_empty_text(),
-        _ => BTreeSet::from([read_character(first, chars)]),
-    }
-}
-
-fn only_empty_text() -> BTreeSet<String> {
-    BTreeSet::from([String::new()])
-}
-
-/// Returns the text for a character or an escape. Line breaks are no part of a line.
-fn read_character(ch: char, chars: &mut Peekable<Chars<'_>>) -> String {
-    if ch != '\\' {
-        return ch.to_string();
-    }
-    match chars.next() {
-        None | Some('b' | 'n' | 'r') => String::new(),
-        Some('s' | 't') => " ".to_string(),
-        Some(escaped) => escaped.to_string(),
+    /// If a line begins with a match, returns its length without the spaces at its end.
+    pub fn match_start(&self, line: &str) -> Option<usize> {
+        let regex = self.0.as_ref()?;
+        let text = [LINE_BREAKS, line, LINE_BREAKS].concat();
+        let mut matches = regex.find_iter(&text).map_while(Result::ok);
+        let found = matches.find(|found| !found.as_str().trim().is_empty())?;
+        let end = found.start() + found.as_str().trim_end().len();
+        (found.start() <= LINE_BREAKS.len()).then(|| end - LINE_BREAKS.len())
     }
 }

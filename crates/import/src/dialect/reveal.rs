@@ -1,7 +1,8 @@
 //! Splits a deck of reveal.js into slides, from a Markdown file or from the sections of a page.
 
 use crate::dialect::html_notes::ElementRanges;
-use crate::dialect::{page, pattern};
+use crate::dialect::page;
+use crate::dialect::pattern::Pattern;
 use crate::dom::Element;
 use crate::host::{ANCESTORS, Host, read_text};
 use crate::source::{BackgroundLayout, SourceDeck, SourceSlide};
@@ -17,11 +18,9 @@ const NOTES_SEPARATORS: [&str; 3] = ["note:", "notes:", "???\n"];
 pub fn read(text: &str, host: &dyn Host, deck: &mut SourceDeck) {
     let (matter, body) = Yaml::split_front_matter(text);
     let (settings, _) = read_settings(host);
-    let separators = Separators {
-        horizontal: read_separator("separator", &matter, &settings),
-        vertical: read_separator("verticalSeparator", &matter, &settings),
-        notes: read_separator("notesSeparator", &matter, &settings),
-    };
+    let read = |key: &str| text::non_empty(matter.get(key)).or(settings[key].as_str());
+    let keys = ["separator", "verticalSeparator", "notesSeparator"];
+    let separators = Separators::new(keys.map(|key| read(key).unwrap_or_default()));
     read_markdown(body, &separators, &Element::default(), deck);
 }
 
@@ -78,28 +77,33 @@ pub fn read_page(html: &str, host: &dyn Host, deck: &mut SourceDeck) {
 
 /// The lines that separate slides and notes, besides the usual ones.
 struct Separators {
-    horizontal: Vec<String>,
-    vertical: Vec<String>,
-    notes: Vec<String>,
+    slides: [Pattern; 2],
+    notes: Pattern,
 }
 
 impl Separators {
+    fn new([horizontal, vertical, notes]: [&str; 3]) -> Separators {
+        Separators {
+            slides: [horizontal, vertical].map(|pattern| Pattern::new(pattern, "m")),
+            notes: Pattern::new(notes, "mi"),
+        }
+    }
+
     fn separates_slides(&self, line: &str) -> bool {
-        let mut own = self.horizontal.iter().chain(&self.vertical);
-        SLIDE_SEPARATORS.contains(&line) || own.any(|separator| separator == line)
+        let matches_line = |own: &Pattern| own.match_start(line) == Some(line.len());
+        SLIDE_SEPARATORS.contains(&line) || self.slides.iter().any(matches_line)
     }
 
     /// If a text begins with a separator of notes, returns its length.
     fn match_notes(&self, text: &str) -> Option<usize> {
-        let own = self.notes.iter().map(String::as_str);
-        for separator in NOTES_SEPARATORS.into_iter().chain(own) {
+        for separator in NOTES_SEPARATORS {
             if let Some(start) = text.get(..separator.len())
                 && start.eq_ignore_ascii_case(separator)
             {
                 return Some(separator.len());
             }
         }
-        None
+        self.notes.match_start(text.lines().next()?)
     }
 }
 
@@ -131,14 +135,6 @@ impl OpenSection {
             deck.slides.push(read_html_section(&self.element, content));
         }
     }
-}
-
-/// Returns the lines that a setting with a regular expression such as `^\n---\n$` matches.
-fn read_separator(key: &str, matter: &Yaml, settings: &serde_json::Value) -> Vec<String> {
-    let expression = text::non_empty(matter.get(key))
-        .or(settings[key].as_str())
-        .unwrap_or_default();
-    pattern::expand(&expression.replace('\n', "\\n").replace('\r', "\\r"))
 }
 
 /// Returns the offset and the text of each section tag outside notes, comments and text areas.
@@ -188,14 +184,16 @@ fn read_markdown_section(section: &Element, content: &str, host: &dyn Host, deck
     };
     deck.link_source.extend(["\n\n", &markdown]);
 
-    let separators = Separators {
-        horizontal: pattern::expand(section.get("data-separator")),
-        vertical: pattern::expand(section.get("data-separator-vertical")),
-        notes: pattern::expand(section.get("data-separator-notes")),
-    };
+    let keys = [
+        "data-separator",
+        "data-separator-vertical",
+        "data-separator-notes",
+    ];
+    let separators = Separators::new(keys.map(|key| section.get(key)));
     // A pattern of nothing but line breaks separates slides by blank lines.
-    let n_breaks = section.get("data-separator").matches("\\n").count();
-    if separators.horizontal.is_empty() && n_breaks > 2 {
+    let horizontal = section.get("data-separator");
+    let n_breaks = horizontal.matches("\\n").count();
+    if n_breaks > 2 && horizontal.chars().all(|sign| "^$?+\\rn".contains(sign)) {
         markdown = markdown.replace(&"\n".repeat(n_breaks), "\n\n---\n\n");
     }
     read_markdown(&markdown, &separators, section, deck);

@@ -13,8 +13,8 @@ use crate::value::ACTORS_MAX;
 use crate::visit;
 use diagnostic::{Span, suggest};
 
-/// The name of the limit on the number of states in a search, and its former name.
-const STATE_LIMIT_NAMES: [&str; 2] = ["states", "worlds"];
+/// The name of the limit on the number of states in a search.
+const STATE_LIMIT_NAME: &str = "states";
 /// The name of the maximum number of actions by hand.
 const CLICK_LIMIT_NAME: &str = "clicks";
 /// The largest number of clicks, and of messages on a channel, that a search can be given.
@@ -509,7 +509,7 @@ impl Analyzer {
         let (mut states, mut clicks) = (None, None);
 
         for (name, number) in &search.limits {
-            if STATE_LIMIT_NAMES.contains(&name.text.as_str()) {
+            if name.text == STATE_LIMIT_NAME {
                 states = u32::try_from(*number).ok().filter(|states| *states > 0);
                 if states.is_none() {
                     let message = format!("the state limit must be positive, not {number}");
@@ -535,7 +535,7 @@ impl Analyzer {
                         "duplicates",
                         "losses",
                         "partitions",
-                        STATE_LIMIT_NAMES[0],
+                        STATE_LIMIT_NAME,
                         CLICK_LIMIT_NAME,
                     ]);
                     let help = suggest::unknown_name_help(&name.text, candidates);

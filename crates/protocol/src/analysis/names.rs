@@ -49,14 +49,7 @@ const RESERVED: [&str; 31] = [
     "restart",
 ];
 /// Options of a `search`. A limit cannot have one of these names, because no search could set it.
-const SEARCH_OPTIONS: [&str; 6] = [
-    "crashes",
-    "duplicates",
-    "losses",
-    "partitions",
-    "states",
-    "worlds",
-];
+const SEARCH_OPTIONS: [&str; 5] = ["crashes", "duplicates", "losses", "partitions", "states"];
 /// The maximum number of roles in a protocol.
 pub const ROLES_MAX: usize = 8;
 /// The maximum number of registers of a role, of messages, of limits, of claims, and so on.
@@ -521,25 +514,10 @@ impl Analyzer {
 
     /// Returns the role with this plural, and records the use.
     pub fn find_role_by_plural(&self, name: &Ident) -> Option<RoleId> {
-        let (text, all) = (&name.text, || name_strs(&self.roles).zip(&self.plurals));
-        // Protocols written for earlier versions may spell the plural `processs`, and use
-        // `processes` as a limit or a word.
-        let is_limit_or_word = self
-            .limits
+        let role = self
+            .plurals
             .iter()
-            .chain(&self.words)
-            .any(|it| it.text == *text);
-        let is_legacy = |(role, all): (&str, &String)| {
-            *all == default_plural(role) && legacy_plural(role) == *text
-        };
-        let role = all()
-            .position(|(role, all)| {
-                all == text
-                    && !(is_limit_or_word
-                        && *all == default_plural(role)
-                        && *all != legacy_plural(role))
-            })
-            .or_else(|| all().position(is_legacy))?;
+            .position(|plural| *plural == name.text)?;
         self.record_name_use("role", name, &self.plural_ranges[role]);
         index_to_u8(role).map(RoleId)
     }
@@ -715,18 +693,9 @@ pub fn default_plural(role: &str) -> String {
         .any(|end| role.ends_with(end));
     if ends_in_sibilant {
         format!("{role}es")
-    } else if is_after_vowel {
-        format!("{role}s")
+    } else if !is_after_vowel && let Some(stem) = role.strip_suffix('y') {
+        format!("{stem}ies")
     } else {
-        legacy_plural(role)
-    }
-}
-
-/// Returns the default plural of earlier versions, which protocols and translations may still use:
-/// `processs`, `keies`.
-pub fn legacy_plural(role: &str) -> String {
-    match role.strip_suffix('y') {
-        Some(stem) => format!("{stem}ies"),
-        None => format!("{role}s"),
+        format!("{role}s")
     }
 }

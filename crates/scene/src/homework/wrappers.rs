@@ -2,6 +2,7 @@
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD_NO_PAD;
+use deck::formula::decode_entities;
 use percent_encoding::percent_decode_str;
 use std::iter;
 
@@ -16,18 +17,6 @@ const HYPHENS: [char; 3] = ['\u{2010}', '\u{2011}', '\u{2013}'];
 const BREAK_TAGS: [&str; 6] = ["<wbr>", "<wbr/>", "<wbr />", "<br>", "<br/>", "<br />"];
 /// How `http`, and therefore every address, begins in Base64.
 const BASE64_HTTP: &str = "aHR0c";
-/// The named entities of HTML that can stand in a link or break it.
-const ENTITIES: [(&str, char); 9] = [
-    ("amp", '&'),
-    ("equals", '='),
-    ("gt", '>'),
-    ("lowbar", '_'),
-    ("nbsp", ' '),
-    ("num", '#'),
-    ("period", '.'),
-    ("shy", ' '),
-    ("sol", '/'),
-];
 
 /// Returns the text without line breaks, and then with one more layer removed each time.
 pub(crate) fn unwrap_layers(text: &str) -> impl Iterator<Item = String> {
@@ -103,34 +92,4 @@ fn decode_base64(text: &str) -> String {
             .replace('_', "/");
         String::from_utf8(BASE64_STANDARD_NO_PAD.decode(encoded).ok()?).ok()
     })
-}
-
-fn decode_entities(text: &str) -> String {
-    let mut parts = text.split('&');
-    let mut output = parts.next().unwrap_or_default().to_string();
-    for part in parts {
-        if let Some((name, rest)) = part.split_once(';')
-            && let Some(sign) = parse_entity(name)
-        {
-            output.push(sign);
-            output += rest;
-        } else {
-            output.push('&');
-            output += part;
-        }
-    }
-    output
-}
-
-/// Returns the character for what stands between `&` and `;`: `amp`, `#38` or `#x26`.
-fn parse_entity(name: &str) -> Option<char> {
-    let Some(number) = name.strip_prefix('#') else {
-        let mut entities = ENTITIES.into_iter();
-        return entities.find_map(|(known, letter)| (known == name).then_some(letter));
-    };
-    let code = match number.strip_prefix(['x', 'X']) {
-        Some(hex_digits) => u32::from_str_radix(hex_digits, 16),
-        None => number.parse(),
-    };
-    char::from_u32(code.ok()?)
 }

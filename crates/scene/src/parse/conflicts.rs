@@ -132,11 +132,6 @@ fn check_keys_that_need_protocol(
     if let Some(key) = keys_with(ProtocolUse::Required, filled_keys).next() {
         let message = "this key needs a protocol, but this scene has none";
         reader.error(&key.span, message, help);
-        return;
-    }
-    for key in keys_with(ProtocolUse::Expected, filled_keys) {
-        let message = format!("this scene has no protocol, so `{}` is ignored", key.value);
-        reader.warning(&key.span, message, help.as_str());
     }
 }
 

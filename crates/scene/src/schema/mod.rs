@@ -141,12 +141,12 @@ scene_keys! {
     /// The drive: `step`, `auto` or `network`.
     Drive drive: Text, Required, Setup, Protocol, "drive", NoText;
     /// The messages that readers deliver.
-    Waits waits: Strings, Expected, Setup, Protocol, "messages that readers deliver", NoText;
+    Waits waits: Strings, Required, Setup, Protocol, "messages that readers deliver", NoText;
     /// The goal or the condition that readers are dared to reach, or the invariant to break.
-    Dare dare: Text, Expected, Challenge, Story, "dare", NoText;
+    Dare dare: Text, Required, Challenge, Story, "dare", NoText;
     /// The sentence that the page shows if the dare is impossible.
     Never never: Text,
-        Expected, Challenge, Story, "impossible dare", Whole("if nobody can do it");
+        Required, Challenge, Story, "impossible dare", Whole("if nobody can do it");
     /// Whether the dare is homework, which students hand in as a link.
     Homework homework: bool, Required, Challenge, Story, "homework", NoText;
     /// The link to a run that does the homework.
@@ -177,7 +177,7 @@ scene_keys! {
     /// The word before each outcome in the list of endings: `elected`.
     Endings endings: Text, Required, Exploration, Picture, "endings", Whole("how runs end");
     /// The answers that readers choose from before the story.
-    Guess guess: Vec<RawAnswer>, Expected, Narration, Story, "answers", Sentences("answer {}");
+    Guess guess: Vec<RawAnswer>, Required, Narration, Story, "answers", Sentences("answer {}");
     /// A question of which the build makes variants.
     Exercise exercise: Option<RawExercise>, Required, Narration, Story, "exercise", NoText;
     /// The buttons below the picture.
@@ -245,9 +245,6 @@ pub enum ProtocolUse {
     Optional,
     /// Without one, the key is an error.
     Required,
-    /// Without one, the key is ignored with a warning. Earlier versions accepted such scenes, so
-    /// they must still build. New keys are `Required`.
-    Expected,
     /// With one, the key is an error: it is for still pictures.
     Forbidden,
 }

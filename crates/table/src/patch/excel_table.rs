@@ -2,7 +2,8 @@
 
 use super::formula::CellRange;
 use super::shift;
-use super::xml::{Edits, apply_edits, children_named, edit_to_replace_attribute, escape_xml};
+use super::xml::{Edits, apply_edits, children_named, edit_to_replace_attribute};
+use quick_xml::escape::escape;
 use roxmltree::Document;
 
 /// Renames a column in the XML of a table part, which repeats the names in the header cells.
@@ -51,7 +52,7 @@ pub fn add_column(xml: &str, header_row: u32, column: u32, name: &str) -> String
             let id = ids.max().unwrap_or(0_u64).saturating_add(1);
 
             let (tag, end) = (shift::qualified_tag_name(xml, *last), last.range().end);
-            let new = format!("<{tag} id=\"{id}\" name=\"{}\"/>", escape_xml(name));
+            let new = format!("<{tag} id=\"{id}\" name=\"{}\"/>", escape(name));
             edits.push((end..end, new));
             edits.extend(edit_to_replace_attribute(
                 list,

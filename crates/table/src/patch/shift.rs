@@ -4,8 +4,9 @@
 //! links, comments, tables, conditional formats, names and charts.
 
 use super::formula::{self, CellRange, ROWS_MAX, Reference};
-use super::xml::{self, Edits, apply_edits, children_named, edit_to_replace_attribute, escape_xml};
+use super::xml::{self, Edits, apply_edits, children_named, edit_to_replace_attribute};
 use crate::sheet::excel::row_elements;
+use quick_xml::escape::partial_escape;
 use roxmltree::{Document, Node};
 use std::ops::Range;
 
@@ -379,7 +380,12 @@ fn rewrite_formula_ranges(
     let element = &node.document().input_text()[node.range()];
     let end = node.range().start + element.rfind("</")?;
     let range = content.range().start..end;
-    (!edits.is_empty()).then(|| (range, escape_xml(&apply_edits(text, 0..text.len(), edits))))
+    (!edits.is_empty()).then(|| {
+        (
+            range,
+            partial_escape(apply_edits(text, 0..text.len(), edits)).into(),
+        )
+    })
 }
 
 /// Applies `shift` to a VML drawing, which holds the pop-up boxes of comments. Its `<Row>` elements

@@ -9,7 +9,7 @@ use super::formula::{COLUMNS_MAX, ROWS_MAX, cell_address};
 use super::shift::{self, RowShift};
 use super::xml::{
     Edits, apply_edits, children_named, edit_to_remove_attribute, edit_to_replace_attribute,
-    edits_to_remove_elements, escape_cell_text, escape_xml,
+    edits_to_remove_elements, escape_cell_text,
 };
 use super::{Change, WriteTask, excel_table};
 use crate::apostrophe;
@@ -668,8 +668,8 @@ impl<'a, 'i> SheetXml<'a, 'i> {
 /// Returns whether `xml` contains a reference to the sheet `name`.
 fn refers_to_sheet(xml: &str, name: &str) -> bool {
     // LibreOffice escapes quotation marks in XML, and Excel does not.
-    let unescape_quotes = |xml: &str| xml.replace("&apos;", "'").replace("&quot;", "\"");
-    let (xml, name) = (unescape_quotes(xml), unescape_quotes(&escape_xml(name)));
+    let xml = xml.replace("&apos;", "'").replace("&quot;", "\"");
+    let name = quick_xml::escape::partial_escape(name);
 
     // A formula doubles the apostrophes in a quoted name.
     let quoted = name.replace('\'', "''");

@@ -1,5 +1,6 @@
 //! Edits XML as text, so that everything else keeps its bytes.
 
+use quick_xml::escape::{escape, partial_escape};
 use roxmltree::Node;
 use std::ops::Range;
 
@@ -20,14 +21,6 @@ pub fn apply_edits(xml: &str, range: Range<usize>, mut edits: Edits) -> String {
     text + &xml[offset..range.end]
 }
 
-/// Escapes text for element content or a double-quoted attribute.
-pub fn escape_xml(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
-        .replace('"', "&quot;")
-}
-
 /// Escapes the text of a cell. Excel decodes `_x0041_` to `A`, so the underscore that starts such a
 /// sequence is itself written as `_x005F_`.
 pub fn escape_cell_text(text: &str) -> String {
@@ -46,7 +39,7 @@ pub fn escape_cell_text(text: &str) -> String {
         }
         encoded.push(ch);
     }
-    escape_xml(&encoded)
+    partial_escape(encoded).into_owned()
 }
 
 /// Returns the edit that removes an attribute, or `None` if the element lacks it.
@@ -61,9 +54,7 @@ pub fn edit_to_replace_attribute(
     value: &str,
 ) -> Option<(Range<usize>, String)> {
     let attribute = node.attribute_node(name)?;
-    // The edit keeps the quotes around the value, which may be single ones.
-    let value = escape_xml(value).replace('\'', "&apos;");
-    Some((attribute.range_value(), value))
+    Some((attribute.range_value(), escape(value).into_owned()))
 }
 
 /// Returns the child elements with this name, ignoring namespaces.

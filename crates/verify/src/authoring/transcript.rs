@@ -2,6 +2,7 @@
 //! happens during it.
 
 use crate::authoring::story_source::{self, Sentence};
+use deck::code::highlight::html_to_plain_text;
 use protocol::format;
 use scene::Scene;
 use scene::exercise::variant::Solution;
@@ -27,7 +28,10 @@ pub fn format_variants(scene: &Scene) -> String {
 
     let mut text = String::new();
     for (number, variant) in (1..).zip(scene.exercise_variants()) {
-        text.push_str(&format!("{number:>2}. {}\n", strip_tags(&variant.ask)));
+        text.push_str(&format!(
+            "{number:>2}. {}\n",
+            html_to_plain_text(&variant.ask)
+        ));
         text.push_str(&format_actor_states(play, &variant.world));
         for part in &variant.parts {
             let answer = match &part.solution {
@@ -36,7 +40,7 @@ pub fn format_variants(scene: &Scene) -> String {
                 Solution::Value { text, .. } => text,
             };
             let line = format!("    - {} → {answer}. {}", part.label, part.reason);
-            text.push_str(&format!("{}\n", strip_tags(line.trim_end())));
+            text.push_str(&format!("{}\n", html_to_plain_text(line.trim_end())));
         }
         for run in &variant.runs {
             text.push_str(&format!("      run: {}\n", run.sentences.join(" ")));
@@ -63,17 +67,6 @@ fn format_actor_states(play: &Play, world: &World) -> String {
         text.push_str(&format!("      {name}: {}\n", entries.join("; ")));
     }
     text
-}
-
-/// Returns sanitized HTML as plain text.
-fn strip_tags(html: &str) -> String {
-    let mut pieces = html.split('<');
-    let first = pieces.next().unwrap_or_default();
-    let rest = pieces.map(|piece| piece.split_once('>').map_or("", |(_, after)| after));
-    let text: String = [first].into_iter().chain(rest).collect();
-    text.replace("&lt;", "<")
-        .replace("&gt;", ">")
-        .replace("&amp;", "&")
 }
 
 /// Lists each sentence, the events during it, the labelled registers that it changes, and the

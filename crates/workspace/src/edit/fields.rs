@@ -25,21 +25,17 @@ use table::toml_patch::{KeyedString, find_toml_strings};
 use table::translation::Translation;
 
 /// A text that readers or the speaker see, and that the author can change.
-// Scripts outside of this project that edit a watched deck read the renamed fields.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TextField {
     /// Where it is stored.
-    #[serde(rename = "spot")]
     pub location: TextLocation,
     /// The part of the editor that lists it.
     #[cfg_attr(test, ts(as = "crate::script_types::Group"))]
     pub group: Group,
     /// Its label in that list.
-    #[serde(rename = "called")]
     pub label: String,
     /// The text as the author types it.
-    #[serde(rename = "written")]
     pub source: String,
     /// The pieces of HTML in which pages show it. A part in braces stands for any value.
     pub rendered: Vec<String>,

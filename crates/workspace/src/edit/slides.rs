@@ -63,7 +63,6 @@ pub struct ChangeSlideRequest {
     /// Its name in the list, which shows that the row still holds the same slide.
     pub name: String,
     /// What to do with it.
-    #[serde(alias = "act")]
     pub action: SlideAction,
 }
 

@@ -29,7 +29,6 @@ pub struct SetTextRequest {
     /// The path of the page.
     pub page: String,
     /// The location of the field when it was listed.
-    #[serde(rename = "spot")]
     pub location: TextLocation,
     /// Its text when typing began, by which conflicts are detected.
     pub before: String,

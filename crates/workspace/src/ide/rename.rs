@@ -12,7 +12,7 @@ use crate::slice::{SCENES_FILE, blank_unselected_scenes, decode_text_file};
 use diagnostic::help::Suggestion;
 use diagnostic::{Diagnostic, Diagnostics, Source, Span};
 use generator::site::{self, Inputs};
-use protocol::analysis::names::{default_plural, legacy_plural};
+use protocol::analysis::names::default_plural;
 use std::ops::{ControlFlow, Range};
 use std::sync::Arc;
 use verify::SearchMode;
@@ -120,13 +120,6 @@ fn old_and_new_names_with_plurals(symbol: &Symbol, new_name: &str) -> Vec<NamePa
             old: default_plural(old),
             new: default_plural(new_name),
         });
-        // A deck may still use the plural of earlier versions. It becomes the current one.
-        if legacy_plural(old) != default_plural(old) {
-            pairs.push(NamePair {
-                old: legacy_plural(old),
-                new: default_plural(new_name),
-            });
-        }
     }
     pairs
 }

@@ -4,7 +4,6 @@ use crate::site::inputs::Folder;
 use deck::settings::RoleSettings;
 use deck::value_names::ValueNames;
 use diagnostic::{Diagnostics, Source};
-use protocol::analysis::names::legacy_plural;
 use protocol::program::{Program, RoleName};
 use scene::cast::RoleNames;
 use scene::play::Protocols;
@@ -66,16 +65,7 @@ pub(super) fn role_display_names(
             if display_names.contains_key(&role.name) {
                 continue;
             }
-            // Earlier versions asked translators for this plural, whatever the protocol declared,
-            // and their tables must keep working.
-            let legacy_plural = legacy_plural(&role.name);
-            let many = translation.translate_if_available(&legacy_plural);
-            let many = if many == legacy_plural {
-                translation.translate_at(&role.plural, &protocol_span)
-            } else {
-                many
-            };
-
+            let many = translation.translate_at(&role.plural, &protocol_span);
             let one = translation.translate_at(&role.name, &protocol_span);
             if one != role.name {
                 let names = Vec::new();

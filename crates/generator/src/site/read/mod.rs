@@ -160,14 +160,7 @@ impl<'a> DeckReader<'a> {
         let content = &self.inputs.content;
         let name = format!("{TRANSLATIONS_DIR}{language}");
         let source = load_table(content, &name, language, diagnostics)?;
-        let mut translation = Translation::parse(language, &source, diagnostics);
-
-        // Entries are looked up by their original text. Earlier versions joined the columns of a
-        // caption differently, so entries from then have to be matched with today's captions.
-        if let Some(slides) = self.table(language) {
-            slides.carry_over_translations(&mut translation, &content.files);
-        }
-        Some(translation)
+        Some(Translation::parse(language, &source, diagnostics))
     }
 
     /// Parses `deck.toml`, which is optional, and applies `translation` if there is one.

@@ -40,15 +40,12 @@ fn name_message(entry: &Spanned<String>, steps: &[Step], reader: &Reader) -> Opt
         return Some(format!("{route}: {}", message_name(steps, text)));
     }
 
-    // Older decks may use the generated names.
-    if texts.iter().all(|known| message_name(steps, known) != text) {
-        let message = format!("this story sends no message `{text}`");
-        reader.error(
-            &entry.span,
-            message,
-            suggest::unknown_name_help(text, texts),
-        );
-    }
+    let message = format!("this story sends no message `{text}`");
+    reader.error(
+        &entry.span,
+        message,
+        suggest::unknown_name_help(text, texts),
+    );
     None
 }
 

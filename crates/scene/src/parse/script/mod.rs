@@ -47,9 +47,7 @@ pub(crate) fn check_keys(raw: &RawScene, filled_keys: &[Spanned<String>], reader
             ProtocolUse::Optional => continue,
             _ if PLAYING_KEYS.contains(&key) || key == SceneKey::Names => continue,
             ProtocolUse::Forbidden => "remove it; this key is for pictures that stand still",
-            ProtocolUse::Required | ProtocolUse::Expected => {
-                "remove it, or give the scene a `protocol`"
-            }
+            ProtocolUse::Required => "remove it, or give the scene a `protocol`",
         };
         let message = format!("a story without a protocol cannot have `{}`", filled.value);
         reader.error(&filled.span, message, help);
