@@ -81,6 +81,9 @@ fn a_file_that_replaces_nothing_is_reported_unless_a_template_uses_it() {
         ("bundles/basic.js", "`bundles/player.js`"),
         ("style/mine.css", "`style/extra.css`"),
         ("partials/haed.html", "`partials/head.html`"),
+        ("head.html", "`partials/head.html`"),
+        ("page.htm", "`page.html`"),
+        ("words/english.toml", "`words/en.toml`"),
     ] {
         let (site, messages) = try_build(&deck_with_templates(&[(path, "")]));
         assert!(site.is_some() && messages.contains(&format!("no page uses `{path}`")));

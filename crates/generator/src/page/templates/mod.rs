@@ -83,24 +83,22 @@ fn parse_html(files: &TemplateFiles, diagnostics: &mut Diagnostics) -> Tera {
     tera.register_filter("linked", linked);
 
     let html = files.iter().filter(|(path, _)| path.ends_with(".html"));
-    let texts = html.map(|(path, source)| (path.as_str(), source.text.as_str()));
+    let texts = html.map(|(path, source)| (path.as_str(), unindent(source)));
     if let Err(error) = tera.add_raw_templates(texts) {
         diagnostics.push(tera_error_to_diagnostic(&error, files, "page.html"));
     }
     tera
 }
 
-/// Returns the HTML templates without their indentation, which pages need not carry. Tera can only
-/// remove it together with the line break. This is not for a deck's own templates, whose errors
-/// need true positions.
-fn unindent_html(files: &TemplateFiles) -> TemplateFiles {
-    let html = files.iter().filter(|(path, _)| path.ends_with(".html"));
-    html.map(|(path, file)| {
-        let lines = file.text.split_inclusive('\n');
-        let text: String = lines.map(|line| line.trim_start_matches(' ')).collect();
-        (path.clone(), Source::new(file.path.clone(), text))
-    })
-    .collect()
+/// Returns the text of a template, without the indentation of a built-in one, which pages need not
+/// carry. Tera can only remove it together with the line break. The errors in a deck's own
+/// templates need true positions.
+fn unindent(file: &Source) -> String {
+    if !built_in::is_built_in_template(file) {
+        return file.text.clone();
+    }
+    let lines = file.text.split_inclusive('\n');
+    lines.map(|line| line.trim_start_matches(' ')).collect()
 }
 
 impl Templates {
@@ -121,7 +119,7 @@ impl Templates {
             parse_html(files, diagnostics)
         } else {
             BUILT_IN
-                .get_or_init(|| parse_html(&unindent_html(files), diagnostics))
+                .get_or_init(|| parse_html(files, diagnostics))
                 .clone()
         };
         tera.global_context().insert("words", &words.to_json());
