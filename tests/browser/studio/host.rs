@@ -19,6 +19,8 @@ pub struct Website {
     pub headers: &'static str,
     /// How long each response takes.
     pub delay: Duration,
+    /// A path whose requests wait for as long as it is set.
+    pub held: Option<String>,
     /// Returns the form of a path to which it redirects. It then also finds pages without `.html`.
     pub canonical_path: Option<fn(&str) -> String>,
     /// Changes the page at a path before it is sent.
@@ -86,6 +88,9 @@ impl Host {
 
         let delay = self.website().delay;
         thread::sleep(delay);
+        while self.website().held.as_ref() == Some(&path) {
+            thread::sleep(Duration::from_millis(20));
+        }
 
         let website = self.website();
         if website.is_offline {

@@ -1,6 +1,5 @@
 //! Browser scenarios in which the studio meets its other versions, or another tab.
 
-use crate::studio::host::Host;
 use crate::studio::journeys::{
     EXAMPLE_TITLE, FOLDER, assert_contains, begin_lesson, change_title, close_lesson,
     current_address, discard_network_errors, enter_editor, export_sources, in_editor,
