@@ -221,7 +221,7 @@ fn a_pipe_among_the_inputs_is_told_and_goes_away() {
         fs::rename(watched.content_path("away"), watched.content_path(name))
             .expect("it can be renamed");
         watched.wait_until("what is open again", |watched| {
-            read_first_event(watched).contains("\"mistakes\":\"\"")
+            read_first_event(watched).contains("\"errors\":\"\"")
         });
     }
 }
@@ -266,7 +266,7 @@ fn mistakes_leave_the_last_good_deck_and_go_away() {
     watched.wait_until("a build", |watched| {
         watched.fetch_page("/1.html").contains("A good one")
     });
-    assert!(read_first_event(&watched).contains("\"mistakes\":\"\""));
+    assert!(read_first_event(&watched).contains("\"errors\":\"\""));
 }
 
 #[cfg(unix)]
@@ -395,7 +395,7 @@ fn verdicts_come_after_the_pages() {
     watched.wait_until("a build", |watched| {
         watched.fetch_page("/1.html").contains("Other words.")
     });
-    assert!(read_first_event(&watched).contains("\"mistakes\":\"\""));
+    assert!(read_first_event(&watched).contains("\"errors\":\"\""));
 }
 
 /// A search that takes a moment.

@@ -67,7 +67,7 @@ fn a_button_keeps_clicks_that_are_impossible_at_the_opening() {
         ("drop client > server", r#""fault":"drop""#),
         ("duplicate client > server", r#""fault":"duplicate""#),
         ("hold client > server", r#""fault":"hold""#),
-        ("drop client > server: request", r#""from":0,"name":"#),
+        ("drop client > server: request", r#""from":[0],"name":"#),
         ("server gets request", r#""fault":"deliver","from":[0,1]"#),
         ("server: forget client", r#""parameter":"client""#),
         ("heal", r#""buttons":[[[0,"heal",1]]]"#),

@@ -481,7 +481,7 @@ fn grading_never_overwrites_an_earlier_result() {
         |name: &str, text: &str| fs::write(folder.path().join(name), text).expect("it is new");
     write("a.csv", FROZEN_LINKS);
     write("a-graded.csv", "marks");
-    fs::write(folder.path().join("b.csv"), b"name,My URL\nZo\xeb,x\n").expect("it is new");
+    write("b.csv", "name,My URL\nZoë,x\n");
 
     for (arguments, code, expected) in [
         (&["two-logs", "a.csv"][..], 0, "5 rows in a-graded-2.csv"),
