@@ -58,11 +58,9 @@ fn describe_remedy(path: &str, known: &TemplateFiles) -> Help {
     }
     match path.rsplit('.').next() {
         Some("toml") => "name the words of a language after its code, as in `words/en.toml`".into(),
-        Some("js") => {
-            "to replace a script, name your file `bundles/first.js`, `bundles/reader.js` \
-                       or `bundles/player.js`"
-                .into()
-        }
+        Some("js") => "to change a script, start from a copy of the built-in one, such as \
+             `bundles/reader.js` or `bundles/player.js`, and keep its name"
+            .into(),
         Some("css") => {
             "to add rules, name your file `style/extra.css`; a theme belongs in `theme/`, and a \
              replacement needs the name of a built-in sheet"
