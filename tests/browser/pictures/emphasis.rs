@@ -23,6 +23,69 @@ pub async fn sentence_leaves_its_cause_and_its_change(browser: &mut Browser) {
     assert_eq!(arrived, json!(["client 2, replica 1"]));
 }
 
+/// Lists the different ways in which the shapes of some actors are painted.
+async fn paints_of(browser: &Browser, actors: &str) -> Vec<String> {
+    browser
+        .wait_for("!document.getAnimations().some((it) => it.transitionProperty)")
+        .await;
+    let shapes = format!("main > .stage {actors} .shape:not(.drains)");
+    let paint = "((style) => `${style.fill} ${style.fillOpacity}`)(getComputedStyle(it))";
+    let paints = map_elements(browser, &shapes, paint).await;
+    let mut paints: Vec<String> = serde_json::from_value(paints).expect("they are strings");
+    paints.dedup();
+    paints
+}
+
+/// Builds a deck with a client and six servers, whose story begins with the first server.
+fn build_crowd(name: &str, browser: &Browser, keys: &str) -> PathBuf {
+    let scenes = format!(
+        "[scene.a]\nprotocol = \"p\"\ncast = {{ client = 1, server = 6 }}\ndrive = \"auto\"\n\
+         budget = {{ states = 200, orders = 5 }}\n{keys}\n\
+         story = [{{ say = \"Look.\", look = [\"server 1\"] }}, \
+         {{ say = \"It pays.\", do = \"client 1\" }}]\n"
+    );
+    let name = format!("{name}-{}", browser.engine.name);
+    let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
+    build_with_protocols(&name, slides, &scenes, &[("p", PAYMENT)], &[])
+}
+
+/// A grey actor would seem to have crashed.
+pub async fn bystanders_keep_their_colours(browser: &mut Browser) {
+    open_at_beat(browser, &build_crowd("bystanders", browser, ""), 1, 1).await;
+    let bystanders = paints_of(browser, ".recedes[data-role=server]").await;
+    assert_eq!(bystanders.len(), 1, "{bystanders:?}");
+
+    map_elements(browser, ".recedes", "it.classList.remove('recedes')").await;
+    let plain = paints_of(browser, r#"[data-actor="server 6"]"#).await;
+    assert_eq!(bystanders, plain);
+}
+
+/// The client is not lit either, but it can be clicked.
+pub async fn actors_that_are_not_lit_are_paler(browser: &mut Browser) {
+    let deck = build_crowd("not-lit", browser, "lit = [\"server 1\"]");
+    open_at_beat(browser, &deck, 1, 0).await;
+    let lit = paints_of(browser, ".lit").await;
+    let colour = lit[0].strip_suffix(" 1").expect("it is opaque");
+    let others = paints_of(browser, ".dim[data-role=server]").await;
+    assert_eq!(others, [format!("{colour} 0.35")]);
+
+    let client = paints_of(browser, ".dim[data-click]").await;
+    assert!(client[0].ends_with(" 1"), "{client:?}");
+}
+
+pub async fn wires_fade_only_during_a_step(browser: &mut Browser) {
+    browser.set_viewport(1366, 650).await;
+    for (beat, opacity) in [(0, "1"), (3, "0.4")] {
+        open_scene(browser, "raft/split", beat).await;
+        let has_opacity = format!(
+            "((wires) => wires.length > 0 && \
+             wires.every((wire) => getComputedStyle(wire).opacity === '{opacity}'))\
+             ([...document.querySelectorAll('main > .stage .wide .stays:not(.busy)')])"
+        );
+        browser.wait_for(&has_opacity).await;
+    }
+}
+
 /// The cast of this scene has the learners first, and its protocol has them last.
 pub async fn raised_rows_follow_the_cast(browser: &mut Browser) {
     open_scene(browser, "paxos-without/shared", 5).await;
