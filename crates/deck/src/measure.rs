@@ -4,6 +4,7 @@
 //! estimates.
 
 use rustc_hash::FxHashMap;
+use std::ops::Range;
 use std::sync::LazyLock;
 
 /// The width of a text in regular and in bold weight, in percent of the font size.
@@ -53,6 +54,24 @@ impl WordWidths {
     pub fn measure(text: &str) -> WordWidths {
         let measure = |(word, space)| [word, space].map(TextWidth::measure);
         WordWidths(split_into_words(text).map(measure).collect())
+    }
+
+    /// Measures a text in which the words that touch one of these ranges are always bold.
+    pub fn measure_with_bold(text: &str, bold: &[Range<usize>]) -> WordWidths {
+        let mut widths = WordWidths::measure(text);
+        let mut start = 0;
+        for ((word, _), [width, _]) in split_into_words(text).zip(&mut widths.0) {
+            start += text[start..].find(word).unwrap_or(0);
+            let end = start + word.len();
+            if bold
+                .iter()
+                .any(|range| range.start < end && start < range.end)
+            {
+                width.regular = width.bold;
+            }
+            start = end;
+        }
+        widths
     }
 
     /// Returns the number of lines that [`wrap_text`] would produce.

@@ -13,6 +13,7 @@ use crate::frame::targets::Targets;
 use crate::geometry::polyline::{self, Polyline};
 use crate::geometry::{Rect, Side};
 use crate::layout::note::{Plate, bracket_depth};
+use crate::layout::shapes::HeaderId;
 use scene::appearance::callout::Callout;
 use scene::cast::Actor;
 use scene::diagram::DiagramKind;
@@ -256,7 +257,31 @@ impl Placer<'_> {
             return None;
         }
         let note_side = self.layout.shapes().note_side(actor.role)?;
+        let first_heading = HeaderId {
+            role: actor.role,
+            slot: 0,
+        };
+        let is_table_row =
+            self.layout.shapes().header(first_heading).is_some() && !self.layout.is_tall();
         let mut anchors = self.list_anchors(card, value, note_side);
+        // Beside a table row, a callout would seem to be about the value at that end.
+        if let Some(value) = value.filter(|_| is_table_row) {
+            let area = Rect {
+                x: value.x,
+                width: value.width,
+                ..card
+            };
+            anchors.splice(
+                0..0,
+                [Side::Below, Side::Above].map(|side| CalloutAnchor { area, side }),
+            );
+            let far_side = if value.centre().x > card.centre().x {
+                Side::Left
+            } else {
+                Side::Right
+            };
+            anchors.retain(|anchor| anchor.side != far_side);
+        }
         // On that side, a pointer would cross the bracket of a violation.
         let has_bracket = self.brackets.iter().any(|members| members.contains(&actor));
         if has_bracket && self.moment.overlay.blame.is_some() {

@@ -10,6 +10,7 @@ use deck::code::highlight::html_to_plain_text;
 use deck::measure::{TextWidth, WordWidths};
 use deck::slides::Slide;
 use draw::number::count_to_i32;
+use std::ops::Range;
 
 /// The length of the CSS variable `--unit` on that screen, in pixels.
 pub(crate) const UNIT_PX: i32 = 16;
@@ -55,6 +56,8 @@ const INDENT_PERCENT: i32 = 125;
 const PARAGRAPH_GAP_PERCENT: i32 = 60;
 /// The share of a line that regular text may fill. Some words are bold, and values have a padding.
 const LINE_FILL_PERCENT: i32 = 95;
+/// The same where bold words have been measured. Browsers round the widths of letters.
+const EXACT_LINE_FILL_PERCENT: i32 = 99;
 /// Code is set at 0.72em with a line height of 1.5.
 const CODE_LINE_HEIGHT_PERCENT: i32 = 108;
 /// The width of a character of code, in percent of the text's font size.
@@ -172,8 +175,22 @@ pub(crate) fn line_height(font_size: i32) -> i32 {
 /// Returns the height of a text in a column. A table or a line of code that is too wide counts as
 /// two lines.
 pub fn text_height(text: &[Node], width: i32, font_size: i32) -> i32 {
-    let blocks = measure_blocks(text);
-    let blocks = blocks.strip_suffix(&[TextBlock::Gap]).unwrap_or(&blocks);
+    sum_heights(&measure_blocks(text), width, font_size)
+}
+
+/// Like [`text_height`], but measures the bold words. In a long text, the usual allowance for those
+/// would cost a whole line.
+pub(crate) fn exact_text_height(text: &[Node], width: i32, font_size: i32) -> i32 {
+    let measurer = Measurer {
+        bold: Some(Vec::new()),
+        ..Measurer::default()
+    };
+    let width = width * EXACT_LINE_FILL_PERCENT / LINE_FILL_PERCENT;
+    sum_heights(&measurer.into_blocks(text), width, font_size)
+}
+
+fn sum_heights(blocks: &[TextBlock], width: i32, font_size: i32) -> i32 {
+    let blocks = blocks.strip_suffix(&[TextBlock::Gap]).unwrap_or(blocks);
     let height_of = |block: &TextBlock| {
         let height = block.height_if_width_fits(width, font_size);
         height.unwrap_or(2 * line_height(font_size))
@@ -281,10 +298,7 @@ fn table_height_if_width_fits(rows: &[Vec<TextWidth>], width: i32, font_size: i3
 
 /// Splits a text into lines and other blocks.
 fn measure_blocks(nodes: &[Node]) -> Vec<TextBlock> {
-    let mut measurer = Measurer::default();
-    measurer.add_nodes(nodes);
-    measurer.flush_line();
-    measurer.blocks
+    Measurer::default().into_blocks(nodes)
 }
 
 #[derive(Default)]
@@ -294,9 +308,17 @@ struct Measurer {
     text: String,
     /// The number of lists and quotes around it.
     depth: i32,
+    /// Its bold parts, if those are measured.
+    bold: Option<Vec<Range<usize>>>,
 }
 
 impl Measurer {
+    fn into_blocks(mut self, nodes: &[Node]) -> Vec<TextBlock> {
+        self.add_nodes(nodes);
+        self.flush_line();
+        self.blocks
+    }
+
     fn add_nodes(&mut self, nodes: &[Node]) {
         for node in nodes {
             match &node.kind {
@@ -310,6 +332,13 @@ impl Measurer {
                         self.blocks.push(TextBlock::Formula);
                     }
                     self.text.push_str(&html_to_plain_text(&formula.mathml));
+                }
+                Kind::Role(_) | Kind::Styled("strong" | "b") => {
+                    let start = self.text.len();
+                    self.add_nodes(&node.children);
+                    if let Some(bold) = &mut self.bold {
+                        bold.push(start..self.text.len());
+                    }
                 }
                 kind if kind.is_block() => self.add_block(node),
                 _ => self.add_nodes(&node.children),
@@ -360,9 +389,13 @@ impl Measurer {
 
     fn flush_line(&mut self) {
         let line = std::mem::take(&mut self.text);
+        let bold = self.bold.as_mut().map(std::mem::take);
         if !line.trim().is_empty() {
-            self.blocks
-                .push(TextBlock::Text(WordWidths::measure(&line), self.depth));
+            let widths = match bold {
+                Some(bold) => WordWidths::measure_with_bold(&line, &bold),
+                None => WordWidths::measure(&line),
+            };
+            self.blocks.push(TextBlock::Text(widths, self.depth));
         }
     }
 }
