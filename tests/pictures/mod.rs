@@ -10,6 +10,7 @@ pub mod diagram_ring;
 pub mod emphasis;
 pub mod frames;
 mod lifeline_names;
+mod long_captions;
 mod reasons;
 pub mod role_names;
 mod routes;
