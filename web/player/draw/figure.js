@@ -33,6 +33,8 @@ const plain = (element) => (element?.textContent || "").trim();
 const TOUCH_RADIUS = 22;
 /** The radius of its visible part, which is small enough to stay off borders and labels. */
 const BUTTON_RADIUS = 9.5;
+/** How far that button stays from the middle of a shape, upwards and to the left. */
+const NAME_CLEARANCE = 15;
 const POWER_SYMBOL = "M0-5.5v5M-3.3-3.2a4.8 4.8 0 1 0 6.6 0";
 
 /** The figure of an actor. */
@@ -142,7 +144,8 @@ export class Figure {
     const [dx, dy] = [offset * padded(width), offset * padded(height)];
     move(this.button, x + dx, y + dy);
 
-    const inset = isShape ? height / 12 : 0;
+    // On a small shape, it moves out as far as it must to leave the name readable.
+    const inset = isShape ? Math.min(height / 12, -offset * height - NAME_CLEARANCE) : 0;
     const [, ...visible] = this.button.children;
     for (const part of visible) {
       move(part, offset * width + inset - dx, offset * height + inset - dy);
