@@ -25,6 +25,8 @@ pub(crate) struct RoleContents {
     pub is_uniform: bool,
     /// The width of the widest tag that names a state; 0 for none.
     pub tag_width: Percent,
+    /// Whether a tally may take the place of the tag.
+    pub has_tally: bool,
     /// The width of the widest speech bubble.
     pub bubble_width: Percent,
     /// Whether their rows continue in a grid, whose panels take the place of cards.
@@ -79,6 +81,7 @@ impl RoleContents {
             values,
             is_uniform: can_share_headings(names_by_actor),
             tag_width: state_tag::reserved_width_percent(picture, role),
+            has_tally: state_tag::has_tally(picture, role),
             bubble_width,
             is_continued: continued_role == Some(role),
             classic: (picture.view() == View::Cards).then(|| CardContents::measure(picture, role)),

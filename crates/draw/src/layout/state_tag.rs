@@ -63,6 +63,12 @@ pub(crate) fn reserved_width_percent(picture: &Picture, role: RoleIndex) -> Perc
     widest
 }
 
+/// Whether the actors of a role show a tally in the reader's own run.
+pub(crate) fn has_tally(picture: &Picture, role: RoleIndex) -> bool {
+    let tallies = &picture.traffic().tallies;
+    tallies.iter().any(|tally| tally.role == role)
+}
+
 /// Returns the size of a tag whose width is given in percent of its font size.
 pub(crate) fn tag_size(width_percent: Percent, font: FontMetrics) -> Size {
     RelativeSize::new(width_percent, HEIGHT_PERCENT).at(font.tag_font_size())

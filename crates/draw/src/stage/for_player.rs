@@ -215,8 +215,7 @@ fn describe_layout(
 fn describe_actor(picture: &Picture, layout: &Layout, actor: Actor) -> ActorSlots {
     let card = layout.card(actor);
     let centre = layout.actor_centre(actor);
-    let tallies = &picture.traffic().tallies;
-    let has_tally = card.is_shape && tallies.iter().any(|tally| tally.role == actor.role);
+    let has_tally = card.is_shape && state_tag::has_tally(picture, actor.role);
     let note_side = layout.shapes().note_side(actor.role);
 
     ActorSlots {
