@@ -7,7 +7,7 @@
 use deck::caption::Caption;
 use deck::caption::tree::{Kind, Node};
 use deck::code::highlight::html_to_plain_text;
-use deck::measure::{TextWidth, WordWidths};
+use deck::measure::{TextWidth, WordWidths, bold_text_width, wrap_text};
 use deck::slides::Slide;
 use draw::number::count_to_i32;
 use std::ops::Range;
@@ -33,6 +33,14 @@ pub(crate) const HEADLINE_FONT_SIZE_MIN: i32 = 34;
 const HEADLINE_FONT_SIZE_MAX: i32 = 54;
 /// Headlines have a negative `letter-spacing`, which makes them about 4 % narrower.
 const HEADLINE_WIDTH_PERCENT: i32 = 96;
+
+/// The room for the title beside the picture of a cover, in pixels. It matches `cover.css`.
+const COVER_TITLE_WIDTH: i32 = 485;
+const COVER_TITLE_HEIGHT: i32 = 230;
+const COVER_TITLE_LINE_HEIGHT_PERCENT: i32 = 104;
+const COVER_TITLE_FONT_SIZE_MIN: i32 = 28;
+/// It leaves room for a theme with larger text.
+const COVER_TITLE_FONT_SIZE_MAX: i32 = 96;
 
 /// The smallest font size of answers in a row, in pixels.
 const ANSWER_FONT_SIZE_MIN: i32 = 20;
@@ -113,6 +121,20 @@ pub(crate) fn largest_fitting_headline_size(text: &str) -> i32 {
     largest_size_where(HEADLINE_FONT_SIZE_MIN, HEADLINE_FONT_SIZE_MAX, |size| {
         width.bold_at_size(size) <= width_max
     })
+}
+
+/// Returns the largest font size at which a title fits beside the picture of a cover without a
+/// broken word, or else the smallest.
+pub(crate) fn largest_fitting_cover_title_size(title: &str) -> i32 {
+    let width_max = COVER_TITLE_WIDTH * 100 / HEADLINE_WIDTH_PERCENT;
+    let fits = |size| {
+        let lines = wrap_text(title, size, width_max);
+        let line_height = size * COVER_TITLE_LINE_HEIGHT_PERCENT / 100;
+        let is_narrow_enough = |line: &String| bold_text_width(line, size) <= width_max;
+        count_to_i32(lines.len()) <= COVER_TITLE_HEIGHT / line_height
+            && lines.iter().all(is_narrow_enough)
+    };
+    largest_size_where(COVER_TITLE_FONT_SIZE_MIN, COVER_TITLE_FONT_SIZE_MAX, fits)
 }
 
 /// Returns the number of lines that a slide's headline or its question takes on a phone.

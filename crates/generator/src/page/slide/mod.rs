@@ -186,7 +186,8 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
         let (renderer, slide) = (self.renderer, self.slide);
         let heading = renderer.heading_text(slide);
         let text_box = renderer.text_box(self.index);
-        let text_css = fitting_font_size_css(heading, slide, self.storyboard, text_box);
+        let is_cover = renderer.is_cover(self.index);
+        let text_css = fitting_font_size_css(heading, is_cover, slide, self.storyboard, text_box);
         let style = renderer.slide_css(self.index, is_baked, text_css, picture_css);
 
         let early_script = renderer.templates.scripts.get("first");
@@ -223,6 +224,7 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
         let (caption, images) = caption_and_standalone_images(slide, scene);
         let stage = content.html.or(images);
         let play = content.play.as_ref();
+        let has_panel = play.is_some() || !slide.more.html.is_empty();
 
         // The last slide of a lesson leads to the next lesson, or else back to the course.
         let onward = if is_last {
@@ -248,9 +250,9 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
             caption,
             points: count_text_steps(slide, scene),
             caption_length_class: word_count_class(&slide.caption.text),
-            class: self.body_classes(stage.is_some()),
+            class: self.body_classes(stage.is_some(), has_panel),
             asks: play.is_some_and(|play| !play.told.is_empty() || play.dare.is_some()),
-            has_panel: play.is_some() || !slide.more.html.is_empty(),
+            has_panel,
             progress_under_text: shows_progress && !is_cover,
             columns: column_html_for_templates(slide),
             prev: self.previous_url(),
@@ -267,7 +269,7 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
     }
 
     /// Returns the classes by which the style sheets choose the layout.
-    fn body_classes(self, has_stage: bool) -> String {
+    fn body_classes(self, has_stage: bool, has_panel: bool) -> String {
         let (renderer, index, scene) = (self.renderer, self.index, self.scene);
         let is_cover = renderer.is_cover(index);
         // Without a drawn picture, text and images share the space.
@@ -281,6 +283,7 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
             ("plain", is_plain),
             ("opens", renderer.is_opening(index, scene)),
             ("pictured", has_stage && !is_plain),
+            ("has-panel", has_panel),
         ])
     }
 
