@@ -10,7 +10,8 @@ use support::browser::decks::{HEADER, build_with_protocols, picture_key};
 use support::browser::engine::Browser;
 
 /// Features that older browsers lack, each with a meaningless replacement.
-const NEWER_FEATURES: [(&str, &str); 4] = [
+const NEWER_FEATURES: [(&str, &str); 5] = [
+    (":has(", ":unknown("),
     ("light-dark(", "unknown-dark("),
     ("color-mix(", "unknown-mix("),
     ("popover", "unknownover"),
@@ -30,8 +31,8 @@ fn build_demo_deck(name: &str, picture: &str) -> PathBuf {
 }
 
 /// Opens a slide as an older browser would see it.
-async fn open_in_an_older_browser(browser: &Browser, picture: &str) {
-    let folder = build_demo_deck(&format!("older-{picture}"), picture);
+async fn open_in_an_older_browser(browser: &Browser, picture: &str, name: &str) {
+    let folder = build_demo_deck(name, picture);
     let mut text = fs::read_to_string(folder.join("1.html")).expect("it was built");
     for (new, unknown) in NEWER_FEATURES {
         assert!(
@@ -42,7 +43,8 @@ async fn open_in_an_older_browser(browser: &Browser, picture: &str) {
     }
     // The policy's hashes no longer match the edited scripts and styles.
     text = text.replace("Content-Security-Policy", "nothing");
-    let page = folder.join("older.html");
+    // In the output folder, the file would stop the next build.
+    let page = folder.with_file_name("older.html");
     fs::write(&page, text).expect("target can be written");
     browser.open(&format!("file://{}", page.display())).await;
 }
@@ -69,7 +71,7 @@ pub async fn colours_and_menu_work_in_an_older_browser(browser: &mut Browser) {
         (".label", "fill", muted),
     ];
     for (picture, parts) in [("cards", cards), ("shapes", shapes)] {
-        open_in_an_older_browser(browser, picture).await;
+        open_in_an_older_browser(browser, picture, &format!("older-{picture}")).await;
         for (nth, theme) in ["light", "dark"].into_iter().enumerate() {
             let switch = format!("document.documentElement.dataset.theme = '{theme}'");
             browser.eval(&switch).await;
@@ -93,6 +95,17 @@ pub async fn colours_and_menu_work_in_an_older_browser(browser: &mut Browser) {
         json!(false),
         "Escape closes it"
     );
+}
+
+/// The picture makes room for the panel.
+pub async fn panel_is_beside_the_picture_in_an_older_browser(browser: &mut Browser) {
+    browser.set_viewport(1280, 720).await;
+    open_in_an_older_browser(browser, "shapes", "older-panel").await;
+    browser.find_element("html[data-ready]").await;
+    browser.click("[data-do=explore]").await;
+    let is_beside = "(([picture, panel]) => panel.width > 0 && picture.right <= panel.left)(
+        ['main > .stage', '#explore'].map((part) => document.querySelector(part).getBoundingClientRect()))";
+    browser.wait_for(is_beside).await;
 }
 
 /// In a contrast theme of Windows, browsers leave out most backgrounds, but not the marks that show

@@ -14,6 +14,26 @@ const SINGLE: &str = include_str!("../../../content/protocols/single.protocol");
 const HAS_MARGIN: &str =
     "innerHeight - document.querySelector('nav').getBoundingClientRect().bottom > 9";
 
+/// A title of 80 characters is whole, and leaves the rest of the cover in view.
+pub async fn long_title_fits_the_cover(browser: &mut Browser) {
+    let settings = "title = \"CS 452: Distributed Systems, Lecture 7: Consensus and \
+        Replicated State Machines\"\ndescription = \"How servers agree.\"\n";
+    let slides = format!("{HEADER}0\t\t\t1\t0\t1\t0\n1\tC\tD\t1\t1\t1\t1\n");
+    let scenes = "[scene.pay]\nslides = [0]\nprotocol = \"single\"\n\
+        cast = { client = 1, server = 1 }\ndemo = [\"client 1\"]\n";
+    let protocols = [("single", SINGLE)];
+    let deck = build_with_settings("long-title", settings, &slides, scenes, &protocols, &[]);
+    let are_in_order = "((boxes) => boxes[0].top >= 0 && boxes.at(-1).bottom <= innerHeight + 1
+        && boxes.slice(1).every((box, nth) => boxes[nth].bottom < box.top + 1))(
+        ['h1', '.lead', '.ways', '.controls']
+            .map((part) => document.querySelector(part).getBoundingClientRect()))";
+    for (width, height) in [(1280, 720), (1366, 650), (844, 390), (390, 664)] {
+        browser.set_viewport(width, height).await;
+        browser.open(&file_url(&deck, "index.html")).await;
+        browser.wait_for(are_in_order).await;
+    }
+}
+
 /// An ending covers no actor, and the answers stay in view above a picture that scrolls.
 pub async fn phone_shows_actors_at_an_ending_and_all_answers(browser: &mut Browser) {
     browser.set_viewport(390, 664).await;

@@ -48,3 +48,50 @@ pub async fn games_and_exercises_leave_the_picture_its_room(browser: &mut Browse
         assert_eq!(browser.eval(&fits).await, true, "{lesson} {page}");
     }
 }
+
+/// Whether the goal and the buttons of the band lie between the rule and the controls.
+const BUTTONS_ARE_FREE: &str = "(([rule, controls]) =>
+    [...document.querySelectorAll('.button-row :is(.goal, output, button)')]
+        .map((part) => part.getBoundingClientRect())
+        .filter((box) => box.height)
+        .every((box) => box.bottom <= controls.top + 1
+            && (box.top >= rule.bottom - 1 || box.right <= rule.left))
+    )(['#rule', '.controls'].map((part) => document.querySelector(part).getBoundingClientRect()))";
+
+/// The band grows for the form of homework, and the rule makes way.
+pub async fn open_rule_leaves_hand_in_in_view(browser: &mut Browser) {
+    for (width, height) in [(1280, 800), (1366, 650)] {
+        browser.set_viewport(width, height).await;
+        browser.open("about:blank").await;
+        open_page(browser, "paxos-without", 22, "").await;
+        let open = "document.querySelector('[data-do=rule][aria-expanded=false]')?.click()";
+        browser.eval(open).await;
+        browser.find_element("main.ruled").await;
+        browser.wait_for(BUTTONS_ARE_FREE).await;
+    }
+}
+
+/// Neither a game nor homework can be scrolled sideways on a phone.
+pub async fn games_are_no_wider_than_a_phone(browser: &mut Browser) {
+    browser.set_viewport(390, 720).await;
+    for page in [21, 22] {
+        open_page(browser, "paxos-without", page, "").await;
+        let excess = "document.documentElement.scrollWidth - document.documentElement.clientWidth";
+        assert_eq!(browser.eval(excess).await, 0, "page {page}");
+    }
+}
+
+/// A tally has no background, so the border of its card must not run through it.
+pub async fn tallies_stay_within_their_cards(browser: &mut Browser) {
+    let are_within = "((tallies, cards) => tallies.length > 0 && tallies.every((tally) =>
+        cards.some((card) => card.left <= tally.left && tally.right <= card.right
+            && card.top <= tally.top && tally.bottom <= card.bottom))
+        )(...['main .tally rect', 'main .boxed'].map((parts) =>
+            [...document.querySelectorAll(parts)].map((part) => part.getBoundingClientRect())))";
+    for (width, height) in [(1280, 800), (390, 720)] {
+        browser.set_viewport(width, height).await;
+        browser.open("about:blank").await;
+        open_page(browser, "paxos-without", 22, "").await;
+        browser.wait_for(are_within).await;
+    }
+}
