@@ -14,9 +14,9 @@
   const range = document.createRange();
   range.selectNodeContents(said);
   const place = find(".said");
-  // Only a caption, or a sentence that is too long for a slide, scrolls in its box, which shows that.
+  // Only a caption, or a sentence that is too long for a slide, scrolls, and its box shows that.
   const mayScroll = !find(".under.running") || said.textContent.trim().split(/\s+/).length > 30;
-  const isLong = mayScroll && place.matches("[data-scrolls]");
+  const isLong = mayScroll && place.matches("[data-scrolls], [data-overflows] > *");
   const [words, bar, picture] = [isLong ? place : range, find(".controls"), find("svg.stage")].map((one) => one.getBoundingClientRect());
   if (words.top < -1 || words.bottom > bar.top + 1 || words.left < -1 || words.right > innerWidth + 1) {
     faults.push(`the sentence is at ${Math.round(words.top)} to ${Math.round(words.bottom)}, and the visible part ends at ${Math.round(bar.top)}`);

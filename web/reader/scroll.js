@@ -11,9 +11,8 @@ const SLACK = 3;
 /** How long a box may keep moving after the wheel or the finger, in milliseconds. */
 const GLIDE_MS = 500;
 
-/** The page, the text below a picture, the caption that stays during a run, and the summary. */
-const boxes = () =>
-  [document.scrollingElement, find(".said"), find(".said > .instruction"), find("#more.summary")];
+/** The page, the text below a picture, and the summary. */
+const boxes = () => [document.scrollingElement, find(".said"), find("#more.summary")];
 
 /** @param {Element} box */
 const rangeOf = (box) => box.scrollHeight - box.clientHeight;
@@ -53,12 +52,12 @@ function step(box, direction) {
   return Math.abs(box.scrollTop - before) > SLACK;
 }
 
-/** Whether the end of the caption has been shown. A run moves it to a smaller box. */
+/** Whether the end of the caption has been shown. Each sentence scrolls back to the top. */
 let isCaptionRead = false;
 
 /** Shows more of the slide, and returns whether there was more. */
 export function scrollDown() {
-  const [page, text, caption] = boxes();
+  const [page, text] = boxes();
   const isRunning = !!find(".under.running");
 
   // Points that are not revealed yet take room, but only the next one has to be in view.
@@ -67,7 +66,7 @@ export function scrollDown() {
     return true;
   }
 
-  if (!isCaptionRead && step(isRunning ? caption : text, 1)) return true;
+  if (!isCaptionRead && step(text, 1)) return true;
   isCaptionRead = true;
   const sentence = isRunning && find(".said > [role=status]");
   return !!sentence && boxOf(sentence).bottom > boxOf(text).bottom + SLACK && step(text, 1);

@@ -80,7 +80,7 @@ export function start() {
   }
   HEAR.notice = showNotice;
   listenToTalk();
-  watchTextBox(find(".pictured .said"));
+  watchTextBox();
 
   if (root.dataset.embed === "") startEmbedded();
   root.dataset.ready = "";

@@ -1,11 +1,11 @@
 /**
  * The text below the picture: first the caption, and then the sentence of each step. A long caption
- * stays above the sentence, and of a short one the instruction stays below it.
+ * stays below the sentence, and of a short one only the instruction does.
  *
- * Nothing here sizes the text: `pictured.css` gives it a box, which scrolls if it must.
+ * Nothing here sizes the text: `pictured.css` gives it a box.
  */
 import { boxOf, find, findAll, make } from "../shared/make.js";
-import { watchTextBox } from "../reader/text_box.js";
+import { fitTextBox, staysInView } from "../reader/text_box.js";
 
 export class Narration {
   #band = find(".under");
@@ -16,7 +16,7 @@ export class Narration {
   isWithoutStories = this.#band.matches("[data-keeps]");
   #isLong = Number(this.#status.dataset.length) > 1;
   /** A long caption always stays, and so does any in a deck without stories. */
-  #isKept = this.#isLong || this.isWithoutStories;
+  #isKept = this.#band.matches(".long");
   /** Whether the caption has a line of its own that says what to do. */
   #hasInstruction = !this.#isKept && !!find("small", this.#status);
   /** Otherwise it introduces the story, if there is one, and may be false of any other run. */
@@ -33,20 +33,21 @@ export class Narration {
     this.#instruction.append(...(this.#hasInstruction ? findAll("small", copy) : copy.childNodes));
     this.#instruction.style.opacity = getComputedStyle(status).opacity;
     status.after(this.#instruction);
-    watchTextBox(this.#instruction);
 
     // Buttons and verdicts must not scroll with the text.
+    const outcome = make("div", { class: "outcome" }, ...findAll(".under > .judged"), offers);
     const controls = findAll(".said > :is(.guess, .buttons), .said ~ *");
-    const row = make("div", { class: "button-row" }, ...controls, offers);
+    const row = make("div", { class: "button-row" }, ...controls, outcome);
     this.#band.append(row);
-    // Browsers report an error if an observer resizes the picture, which is observed too.
-    new ResizeObserver(() => requestAnimationFrame(() => this.#makeRoomFor(row))).observe(row);
     this.#band.classList.add("narrates");
-    this.#band.classList.toggle("long", this.#isKept);
 
     // Buttons and verdicts come and go, and take their room from the box.
-    const keepInView = () => this.#band.matches(".running") && this.#scrollToSentence();
-    new ResizeObserver(keepInView).observe(this.#box);
+    const fit = () => {
+      this.#makeRoomFor(row);
+      if (this.#band.matches(".running")) this.#scrollToSentence();
+    };
+    // Browsers report an error if an observer resizes the picture, which is observed too.
+    new ResizeObserver(() => requestAnimationFrame(fit)).observe(row);
   }
 
   /**
@@ -62,7 +63,6 @@ export class Narration {
     if (!this.#band.matches(".running")) return;
     this.#status.replaceChildren(...this.#caption);
     this.#status.removeAttribute("data-signed");
-    this.#status.after(this.#instruction);
     this.#band.classList.remove("running");
     this.#box.scrollTop = 0;
   }
@@ -76,7 +76,7 @@ export class Narration {
     const status = this.#status;
     const stays = this.#isKept || (isPending && this.#isInstruction);
     this.#instruction.hidden = !stays;
-    if (!this.#band.matches(".running")) this.#begin();
+    this.#band.classList.add("running");
 
     const made = status.cloneNode();
     made.append(...sentence);
@@ -84,7 +84,6 @@ export class Narration {
     status.replaceChildren(...made.childNodes);
     status.toggleAttribute("data-signed", status.textContent.startsWith("✕"));
     this.#scrollToSentence();
-    if (this.#band.matches(".ended")) this.#uncoverPicture();
   }
 
   /**
@@ -97,15 +96,6 @@ export class Narration {
     this.tell(note ? [unseen, make("small", {}, note)] : [unseen]);
   }
 
-  /** Puts the copy of a caption that stays in its place, scrolled as far as the reader had got. */
-  #begin() {
-    const { scrollTop } = this.#box;
-    this.#band.classList.add("running");
-    if (!this.#isKept) return;
-    this.#status.before(this.#instruction);
-    this.#instruction.scrollTop = scrollTop;
-  }
-
   /**
    * Firefox and Safari ignore the band's `min-height: min-content`, so a second line of buttons
    * would be behind the controls.
@@ -115,21 +105,31 @@ export class Narration {
     const { style } = this.#band;
     style.minHeight = "";
     const [buttons, band] = [row, this.#band].map(boxOf);
-    if (buttons.bottom > band.bottom + 1) style.minHeight = `${buttons.bottom - band.top}px`;
+    if (buttons.bottom <= band.bottom + 1) return;
+    const more = parseFloat(getComputedStyle(this.#box).marginBottom);
+    style.minHeight = `calc(${buttons.bottom - band.top - more}px + var(--more, 0px))`;
   }
 
-  /** Scrolls the box as little as it takes to show the sentence, or else the beginning of that. */
+  /** Shows the sentence. Beside a picture, the headline goes if the buttons would cover its end. */
   #scrollToSentence() {
-    const [box, sentence] = [this.#box, this.#status].map(boxOf);
-    const below = Math.max(0, Math.ceil(sentence.bottom - box.bottom));
-    if (sentence.height) this.#box.scrollTop += Math.min(below, sentence.top - box.top);
+    this.#box.scrollTop = 0;
+    const end = fitTextBox();
+    const { top, bottom } = boxOf(this.#status);
+    const by = Math.min(Math.max(0, bottom - end), top);
+    // In a game whose text does not stay in view, nothing may move under the reader's finger.
+    if (Math.abs(by) > 1 && staysInView()) scrollBy(0, by);
+    if (this.#band.matches(".ended")) this.#uncoverPicture();
   }
 
   /** Scrolls the headline away if an ending hides actors, which the reader may have to tap. */
   #uncoverPicture() {
     const [picture, band] = [find("svg.stage"), this.#band].map(boxOf);
     const isBelow = band.left < picture.right && picture.left < band.right;
-    const hidden = Math.ceil(Math.min(picture.bottom - band.top, picture.top));
-    if (isBelow && hidden > 1) scrollBy(0, hidden);
+    // Beside the text, more can go, as far as the crashed actors that wait for a repair.
+    const crashed = isBelow ? [] : findAll("main > .stage .dead").map(boxOf);
+    const hidden = isBelow
+      ? Math.min(picture.bottom - band.top, picture.top)
+      : Math.max(...crashed.map(({ bottom }) => bottom)) - boxOf(find(".controls")).top;
+    if (hidden > 1) scrollBy(0, Math.ceil(hidden));
   }
 }

@@ -57,6 +57,8 @@ in_engine! { chromium, CHROMIUM:
     room::text_keeps_its_size_in_a_box_that_scrolls,
     room::phone_shows_all_of_a_paxos_slide,
     room::long_caption_remains_the_main_text,
+    room::phone_scrolls_the_page_and_no_box,
+    room::phone_on_its_side_shows_a_question_with_its_answers,
     room::summary_that_begins_with_a_list_fills_the_slide,
     room::without_stories_a_click_leaves_the_caption_alone,
     room::captions_and_pictures_stay_legible_on_a_laptop,

@@ -3,7 +3,7 @@
 use crate::player::runs::{click_actor, seek_to_end, select_tab};
 use fantoccini::key::Key;
 use serde_json::json;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use support::browser::decks::{
     HEADER, build_with_protocols, build_with_settings, build_with_table, file_url, slide_url,
 };
@@ -70,7 +70,7 @@ pub async fn text_keeps_its_size_in_a_box_that_scrolls(browser: &mut Browser) {
         ['h1', '.said', '.buttons button', '.controls']
             .map((it) => document.querySelector(it).getBoundingClientRect()))";
 
-    for (width, height) in [(1366, 650), (844, 390), (390, 664)] {
+    for (width, height) in [(390, 664), (844, 390), (1366, 650)] {
         // Only Chromium can emulate a viewport. In the others, the window's frame takes a part.
         if browser.engine.name == "chromium" {
             browser.set_viewport(width, height).await;
@@ -80,7 +80,11 @@ pub async fn text_keeps_its_size_in_a_box_that_scrolls(browser: &mut Browser) {
         browser.open("about:blank").await;
         browser.open(&file_url(&deck, "index.html")).await;
         browser.wait_for_slide(1).await;
-        browser.wait_for(are_in_order).await;
+        browser.wait_for(&are_in_view(".buttons button")).await;
+        // On a phone, the page scrolls instead, and the caption passes behind the buttons.
+        if width > 1000 {
+            browser.wait_for(are_in_order).await;
+        }
         let before = browser.eval(&size).await;
 
         browser.click(".buttons button").await;
@@ -148,9 +152,9 @@ pub async fn phone_shows_all_of_a_paxos_slide(browser: &mut Browser) {
         }
         for _ in 0..6 {
             browser.advance_clock(2500).await;
-            // A sentence of three lines comes first. The box then scrolls to the instruction.
+            // A sentence of three lines comes first. The page then scrolls to the instruction.
             let parts = "main > .stage [data-role=learner] .boxed, [role=status], \
-                .said:not([data-scrolls]) .instruction small";
+                .under:not([data-overflows]) .instruction small";
             browser.wait_for(&are_in_view(parts)).await;
         }
     }
@@ -170,16 +174,53 @@ fn are_in_view(selector: &str) -> String {
     )
 }
 
-/// A caption that stays keeps its place and size, and the sentence is neither larger nor heavier.
-pub async fn long_caption_remains_the_main_text(browser: &mut Browser) {
+/// Returns a deck whose captions all stay during a run. The last is too long for a phone.
+fn build_with_long_captions(name: &str) -> PathBuf {
     let sentence = "Every replica applies the same requests in the same order. ";
     let mut table = HEADER.to_string();
     for state in 0..=23 {
         let caption = sentence.repeat(if state == 23 { 15 } else { 3 + state / 5 });
         table += &format!("{state}\tPaxos\t{caption}\t1\t1\t1\t1\n");
     }
-    let deck = build_with_table("main-text", &table);
-    // A box that is too low for both scrolls to the sentence.
+    build_with_table(name, &table)
+}
+
+/// On a phone, the page scrolls to the end of a caption, and says so. The sentence is in view.
+pub async fn phone_scrolls_the_page_and_no_box(browser: &mut Browser) {
+    let deck = build_with_long_captions("page-scrolls");
+    let is_read = "!document.querySelector('[data-goes-on], [data-scrolls]')
+        && document.querySelector('.instruction').getBoundingClientRect().bottom
+            < document.querySelector('.controls').getBoundingClientRect().top + 1";
+    for (width, height) in [(390, 664), (320, 568), (750, 340)] {
+        browser.open("about:blank").await;
+        browser.set_viewport(width, height).await;
+        browser
+            .open(&format!("{}#beat=5", slide_url(&deck, 23)))
+            .await;
+        browser.find_element(".running[data-goes-on]").await;
+        browser.wait_for(&are_in_view("[role=status]")).await;
+        browser.eval("(scrollTo(0, 9999), true)").await;
+        browser.wait_for(is_read).await;
+    }
+}
+
+/// Three answers leave little room beside the picture.
+pub async fn phone_on_its_side_shows_a_question_with_its_answers(browser: &mut Browser) {
+    browser.set_viewport(750, 340).await;
+    let slide = slide_url(browser.shipped_deck_dir(), 13);
+    browser.open(&format!("{slide}#beat=3")).await;
+    browser.find_element(".running .guess:not(.waiting)").await;
+    browser
+        .wait_for(&are_in_view("[role=status], .guess button"))
+        .await;
+}
+
+/// A caption that stays keeps its place and size. The sentence comes before it, and is neither
+/// larger nor heavier.
+pub async fn long_caption_remains_the_main_text(browser: &mut Browser) {
+    let deck = build_with_long_captions("main-text");
+    let is_first = "document.querySelector('[role=status]').getBoundingClientRect().bottom
+        <= document.querySelector('[role=status] + .instruction').getBoundingClientRect().top";
     let caption = "((box, range) => {
         range.selectNodeContents([...box.querySelectorAll('.caption p')].find((it) => it.offsetHeight));
         const { x, y, height } = range.getClientRects()[0];
@@ -189,30 +230,26 @@ pub async fn long_caption_remains_the_main_text(browser: &mut Browser) {
         .every((key) => parseFloat(sentence[key]) <= parseFloat(caption[key])))(
         ['.running [role=status]', '.instruction'].map((it) => getComputedStyle(document.querySelector(it))))";
 
-    for (width, height) in [(390, 664), (820, 1180), (1366, 650)] {
+    // A phone keeps no place for the sentence above a caption that it cannot show as a whole.
+    for (width, height, states) in [
+        (390, 664, &[1][..]),
+        (820, 1180, &[1, 14, 23]),
+        (1366, 650, &[1, 14, 23]),
+    ] {
         browser.set_viewport(width, height).await;
-        for state in [1, 14, 23] {
+        for &state in states {
             open(browser, &deck, state).await;
             let before = browser.eval(caption).await;
             click_actor(browser, "client 1").await;
             browser.find_element(".under.running").await;
             assert_eq!(browser.eval(caption).await, before, "{state} at {width}");
+            assert_eq!(browser.eval(is_first).await, true, "{state} at {width}");
             assert_eq!(browser.eval(is_lighter).await, true, "{state} at {width}");
         }
     }
 
-    // Beside the caption, the crowded picture has room for larger letters.
-    let label = "((it) => parseFloat(getComputedStyle(it).fontSize) * it.getScreenCTM().a >= 14)(
-        document.querySelector('[data-role=proposer] .label'))";
-    browser.wait_for(label).await;
     browser
         .wait_for(&are_in_view(".instruction, [role=status]"))
-        .await;
-
-    browser.set_viewport(390, 664).await;
-    browser.eval("(scrollTo(0, 9999), true)").await;
-    browser
-        .wait_for(&are_in_view("main > .stage [data-actor] .boxed"))
         .await;
 }
 
