@@ -9,7 +9,7 @@ const SLACK = 3;
 /** A sentence and its buttons may cover the picture up to this part of the window's height. */
 const COVERED_MAX = 0.6;
 /** Buttons that take more of it, such as a form, follow the text instead of covering it. */
-const BUTTONS_MAX = 1 / 3;
+const BUTTONS_MAX = 0.45;
 
 const BOX = ".pictured:not(.cover) .said";
 
@@ -69,9 +69,10 @@ function measure(box) {
   const text = Math.max(...[...box.children].map((child) => boxOf(child).bottom)) - top;
   const more = text > height + SLACK ? Math.ceil(text - height) : 0;
 
-  // A sentence stays in view as a whole, with a line for the sign that more follows.
+  // A sentence stays in view as a whole, with a line for the sign if more follows.
   const isSentence = status.dataset.length === "1" || !!find(".under.running");
-  const sentence = isSentence ? boxOf(status).height + parseFloat(style.lineHeight) : 0;
+  const withSign = Math.min(text, boxOf(status).height + parseFloat(style.lineHeight));
+  const sentence = isSentence ? withSign : 0;
   const kept = Math.max(height, Math.min(sentence, COVERED_MAX * innerHeight - buttonsHeight()));
   return {
     more,

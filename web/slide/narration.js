@@ -125,10 +125,11 @@ export class Narration {
   #uncoverPicture() {
     const [picture, band] = [find("svg.stage"), this.#band].map(boxOf);
     const isBelow = band.left < picture.right && picture.left < band.right;
+    const actors = findAll("main > .stage [data-actor]").map(boxOf);
     // Beside the text, more can go, as far as the crashed actors that wait for a repair.
     const crashed = isBelow ? [] : findAll("main > .stage .dead").map(boxOf);
     const hidden = isBelow
-      ? Math.min(picture.bottom - band.top, picture.top)
+      ? Math.min(picture.bottom - band.top, ...actors.map(({ top }) => top))
       : Math.max(...crashed.map(({ bottom }) => bottom)) - boxOf(find(".controls")).top;
     if (hidden > 1) scrollBy(0, Math.ceil(hidden));
   }

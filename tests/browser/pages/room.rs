@@ -42,9 +42,12 @@ pub async fn phone_shows_actors_at_an_ending_and_all_answers(browser: &mut Brows
         click_actor(browser, actor).await;
     }
     seek_to_end(browser).await;
-    let is_uncovered = "(([picture, text]) => picture.top > -1 && picture.bottom < text?.top + 2)(
-        ['.stage', '.ended'].map((part) => document.querySelector(part)?.getBoundingClientRect()))";
+    let is_uncovered = "(([first, picture, text]) => first.top > -1 && picture.bottom < text?.top + 2)(
+        ['[data-actor]', '.stage', '.ended'].map((part) => document.querySelector(part)?.getBoundingClientRect()))";
     browser.wait_for(is_uncovered).await;
+    browser
+        .wait_for(&are_in_view("[role=status], .offers button"))
+        .await;
     browser.wait_for(HAS_MARGIN).await;
 
     browser.set_viewport(390, 560).await;
