@@ -67,7 +67,7 @@ pub(crate) fn warn_about_unseen_content(
     warn_about_navigation_dead_ends(deck, diagnostics);
     warn_about_ignored_cover_parts(&deck.slides[0], slide_scenes[0], diagnostics);
     for (index, slide) in deck.slides.iter().enumerate() {
-        warn_about_long_caption(slide, storyboards.of_slide(index), diagnostics);
+        warn_about_long_caption(deck, slide, storyboards.of_slide(index), diagnostics);
         diagnostics.extend(misread_caption_warning(slide));
         warn_if_one_by_one_has_no_effect(slide, slide_scenes[index], diagnostics);
     }
@@ -585,13 +585,14 @@ fn warn_about_long_headline(slide: &Slide, diagnostics: &mut Diagnostics) {
 
 /// Warns about a caption that makes readers scroll.
 fn warn_about_long_caption(
+    deck: &Deck,
     slide: &Slide,
     storyboard: Option<&Storyboard<'_>>,
     diagnostics: &mut Diagnostics,
 ) {
     let caption = &slide.caption;
     let fits = match storyboard {
-        Some(storyboard) => !TextBox::measure(slide, storyboard).overflows,
+        Some(storyboard) => !TextBox::measure(deck, slide, storyboard).overflows,
         None => fit::fits_below_headline(caption, !caption.images.figures.is_empty()),
     };
 
