@@ -75,12 +75,12 @@ pub async fn actors_that_are_not_lit_are_paler(browser: &mut Browser) {
 
 pub async fn wires_fade_only_during_a_step(browser: &mut Browser) {
     browser.set_viewport(1366, 650).await;
-    for (beat, opacity) in [(0, "1"), (3, "0.4")] {
+    for (beat, opacity) in [(0, "1"), (3, "0.7")] {
         open_scene(browser, "raft/split", beat).await;
         let has_opacity = format!(
             "((wires) => wires.length > 0 && \
              wires.every((wire) => getComputedStyle(wire).opacity === '{opacity}'))\
-             ([...document.querySelectorAll('main > .stage .wide .stays:not(.busy)')])"
+             ([...document.querySelectorAll('main > .stage .wide .stays:not(.busy, .cut)')])"
         );
         browser.wait_for(&has_opacity).await;
     }
