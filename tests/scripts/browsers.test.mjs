@@ -49,6 +49,7 @@ const HARMLESS_IN_STYLES = {
     align-self:start, animation-timeline, contain, contain:layout, contain:none, contain:size, contain:strict,
     contain:style, cursor:default, cursor:none, cursor:pointer, forced-color-adjust,
     forced-color-adjust:none, justify-content:end, justify-content:start, overflow-wrap:anywhere,
+    overflow-anchor, overflow-anchor:none,
     overflow-x:clip, overscroll-behavior-x, overscroll-behavior-x:none, place-content:end, resize,
     resize:none, rotate, scroll(), scrollbar-width, scrollbar-width:thin, text-wrap, text-wrap-style, text-wrap-style:auto,
     text-wrap:balance, text-wrap:pretty, text-wrap:wrap, word-break:auto-phrase`,
