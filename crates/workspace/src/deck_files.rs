@@ -27,8 +27,8 @@ pub const SEARCH_CACHE_FILE: &str = ".checks";
 const UNREADABLE_TABLES: [&str; 9] = [
     "xls", "xlsb", "xltx", "fods", "ots", "numbers", "gsheet", "tab", "txt",
 ];
-// The last three are only read to report a file whose name has gone wrong.
-const TEMPLATE_EXTENSIONS: [&str; 7] = ["html", "css", "js", "toml", "htm", "scss", "txt"];
+// The last two are only read to report a file whose name has gone wrong.
+const TEMPLATE_EXTENSIONS: [&str; 6] = ["html", "css", "js", "toml", "htm", "scss"];
 
 /// The role of a file in the folder of a deck.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
