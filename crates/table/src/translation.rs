@@ -79,7 +79,8 @@ impl Translation {
                 continue;
             };
 
-            // Rows are pasted in, so a text may be listed twice. Its last non-empty translation wins.
+            // Rows are pasted in, so a text may be listed twice. Its last translation wins, unless
+            // that is empty.
             let known = texts
                 .entry(normalize_for_lookup(&text.value))
                 .or_insert_with(|| (text.clone(), translation.clone()));

@@ -3,7 +3,6 @@
 //! It is read from the table, so it also has hidden slides, and works while the deck has errors.
 
 use crate::deck_files::{SETTINGS_FILE, protocol_name};
-use crate::history::History;
 use crate::parsed::ParsedDeck;
 use crate::slice::{SCENES_FILE, decode_text_file};
 use crate::slide_tracker::SlideId;
@@ -91,7 +90,8 @@ pub fn build_outline(
     inputs: &Inputs,
     deck: &ParsedDeck,
     ids: Vec<SlideId>,
-    history: &History,
+    history: HistoryStatus,
+    overwritten: Vec<OverwrittenText>,
 ) -> Outline {
     let parsed = deck.content.deck.as_ref();
     let files = inputs.content.files.keys();
@@ -104,8 +104,8 @@ pub fn build_outline(
         protocols: protocols.map(String::from).collect(),
         languages: languages.into_iter().map(String::from).collect(),
         flags: list_flag_columns(),
-        history: history.status(),
-        overwritten: history.list_overwritten(&inputs.content),
+        history,
+        overwritten,
     }
 }
 

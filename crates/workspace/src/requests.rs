@@ -352,7 +352,8 @@ impl Workspace {
     fn outline(&mut self, language: Option<&str>) -> Outline {
         let deck = self.parsed.get_or_parse(&mut self.inputs, language);
         let ids = self.slides.track_all(deck);
-        build_outline(&self.inputs, deck, ids, &self.history)
+        let overwritten = self.history.list_overwritten(&self.inputs.content);
+        build_outline(&self.inputs, deck, ids, self.history.status(), overwritten)
     }
 
     fn update_tracked_slides(&mut self) {

@@ -3,7 +3,7 @@
 //! Colours come from plain elements, to keep pages small: `<b>` is a keyword, `<i>` quoted text,
 //! `<em>` a comment, `<u>` a label. Roles have the same colours as in captions.
 
-use crate::markdown::html_tags::decode_entities;
+use crate::formula::decode_entities;
 use diagnostic::Source;
 use protocol::highlight::{Highlight, highlight_line};
 use std::ops::Range;
