@@ -86,7 +86,9 @@ function measure(box) {
 
 /** How much too high a picture is that stands beside the box. @param {HTMLElement} box */
 function measureExcess(box) {
+  // A slide may show the rules of a protocol in its place.
   const stage = find("main > .stage");
+  if (!stage) return 0;
   const [text, picture] = [box, stage].map(boxOf);
   const height = picture.height + parseFloat(getComputedStyle(stage).marginTop);
   const middle = picture.left + picture.width / 2;
