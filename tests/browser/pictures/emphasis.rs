@@ -75,7 +75,7 @@ pub async fn actors_that_are_not_lit_are_paler(browser: &mut Browser) {
 
 pub async fn wires_fade_only_during_a_step(browser: &mut Browser) {
     browser.set_viewport(1366, 650).await;
-    for (beat, opacity) in [(0, "1"), (3, "0.7")] {
+    for (beat, opacity) in [(0, "1"), (2, "0.7"), (3, "1")] {
         open_scene(browser, "raft/split", beat).await;
         let has_opacity = format!(
             "((wires) => wires.length > 0 && \

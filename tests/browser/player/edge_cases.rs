@@ -42,8 +42,9 @@ async fn open_second_slide(browser: &Browser, folder: &Path, fragment: &str) {
 /// Text in titles, captions, notes and sentences is never interpreted as markup, on any page.
 pub async fn texts_are_never_parsed_as_markup(browser: &mut Browser) {
     let name = format!("markup-{}", browser.engine.name);
+    // Without its backslash, a title would be refused as a comment that is never closed.
     let slides = format!(
-        "{}0\t{MARKUP}\t`{MARKUP}`\t1\t1\t1\t0\t{MARKUP}\n1\t{MARKUP}\t`{MARKUP}`\t1\t1\t1\t1\t{MARKUP}\n",
+        "{}0\t\\{MARKUP}\t`{MARKUP}`\t1\t1\t1\t0\t{MARKUP}\n1\t\\{MARKUP}\t`{MARKUP}`\t1\t1\t1\t1\t{MARKUP}\n",
         HEADER.replace('\n', "\tnotes:string\n")
     );
     let refresh = "<meta http-equiv=refresh content='0;url=about:blank'>";

@@ -311,9 +311,14 @@ pub async fn long_caption_neither_covers_nor_moves_the_picture(browser: &mut Bro
         .collect();
     let folder = build_with_table("long-captions", &format!("{HEADER}{rows}"));
     let place = "JSON.stringify(document.querySelector('.stage').getBoundingClientRect())";
-    let is_whole = "(([picture, ...below]) => picture.height > 250 && picture.top >= 0
+    let is_whole = "(([picture, ...below]) => picture.top >= 0
         && below.every(({ top }) => picture.bottom <= top + 1))(['.stage', '.under', '.controls']
         .map((name) => document.querySelector(name).getBoundingClientRect()))";
+    // The picture is laid out low, so its height does not say whether it can be read.
+    let is_legible = "((sizes) => sizes.length > 0 && sizes.every((size) => size >= 12))(
+        [...document.querySelectorAll('main > .stage .figure text')]
+        .filter((it) => it.getBoundingClientRect().width > 0)
+        .map((it) => parseFloat(getComputedStyle(it).fontSize) * it.getScreenCTM().a))";
 
     for (width, height) in [(1280, 720), (1024, 768), (390, 844)] {
         browser.set_viewport(width, height).await;
@@ -321,6 +326,7 @@ pub async fn long_caption_neither_covers_nor_moves_the_picture(browser: &mut Bro
             browser.open(&slide_url(&folder, state)).await;
             browser.wait_for_slide(state).await;
             assert_eq!(browser.eval(is_whole).await, true, "{state} at {width}");
+            assert_eq!(browser.eval(is_legible).await, true, "{state} at {width}");
             let opening = browser.eval(place).await;
             click_actor(browser, "client 1").await;
             assert_eq!(browser.eval(is_whole).await, true, "{state} at {width}");
