@@ -29,6 +29,8 @@ export function watchTextBox() {
   for (const parent of [box, find(".under")]) {
     new MutationObserver(observeAll).observe(parent, { childList: true });
   }
+  // Until it is measured, a long caption on a phone lies over the buttons.
+  fitTextBox();
 }
 
 /** Does so at once. Returns how far down the page shows text, or infinity if the box scrolls. */
