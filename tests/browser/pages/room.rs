@@ -74,12 +74,7 @@ pub async fn text_keeps_its_size_in_a_box_that_scrolls(browser: &mut Browser) {
             .map((it) => document.querySelector(it).getBoundingClientRect()))";
 
     for (width, height) in [(390, 664), (844, 390), (1366, 650)] {
-        // Only Chromium can emulate a viewport. In the others, the window's frame takes a part.
-        if browser.engine.name == "chromium" {
-            browser.set_viewport(width, height).await;
-        } else {
-            browser.resize_window(width, height + 90).await;
-        }
+        browser.set_viewport(width, height).await;
         browser.open("about:blank").await;
         browser.open(&file_url(&deck, "index.html")).await;
         browser.wait_for_slide(1).await;

@@ -27,5 +27,7 @@ in_other_engines! {
     dares::seat_is_sold_twice_in_two_moves,
     exercises::exercise_is_answered_in_the_picture,
     exercises::values_are_typed_on_time_lines,
+    fitting::open_rule_leaves_hand_in_in_view,
+    fitting::tallies_stay_within_their_cards,
     guesses::guess_is_marked_when_the_story_ends,
 }

@@ -479,8 +479,12 @@ impl Browser {
         self.wait_for_animation_frame().await;
     }
 
-    /// Emulates a viewport of any size, such as a phone or a zoomed window. Chromium only.
+    /// Emulates a viewport of any size, such as a phone or a zoomed window. Only Chromium can: the
+    /// others get a window of about that size, whose frame takes a part.
     pub async fn set_viewport(&self, width: u32, height: u32) {
+        if self.engine.name != "chromium" {
+            return self.resize_window(width, height + 90).await;
+        }
         let size =
             json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });
         self.send_cdp_command("Emulation.setDeviceMetricsOverride", size)
