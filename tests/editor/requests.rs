@@ -252,7 +252,7 @@ fn no_text_gets_lost() {
     let texts = watched.list_fields("one.html");
     let caption = texts
         .iter()
-        .find(|it| it["label"] == "text")
+        .find(|item| item["label"] == "text")
         .expect("it has one");
 
     // Somebody else has changed the same text.

@@ -155,7 +155,7 @@ fn find_ignoring_case(folder: &Path, path: &str) -> Option<PathBuf> {
             }
             let entries = folder.read_dir().ok()?.flatten();
             let matching = entries.filter(|it| it.file_name().eq_ignore_ascii_case(name));
-            let found = matching.map(|it| it.path()).min();
+            let found = matching.map(|entry| entry.path()).min();
             found.or_else(|| find_extension_of_any_owner(&folder, name))
         })
 }
