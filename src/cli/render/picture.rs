@@ -6,12 +6,14 @@ use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
 use crate::cli::fs::manifest::sha256_hex;
-use crate::cli::render::browser::{self, Browser, Size, WINDOW_CHROME_HEIGHT};
+use crate::cli::render::browser::Browser;
 use crate::cli::render::pixels::{Animation, Pixels};
 use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{print_bytes, print_diagnostics, print_unless_quiet};
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
 use diagnostic::Diagnostics;
-use draw::animation::AnimatedSvg;
+use draw::animation::{AnimatedSvg, Stills};
 use generator::site::animation::render_scene_animation;
 use std::path::Path;
 use verify::SearchMode;
@@ -21,12 +23,16 @@ const TRAILER_AFFIXES: (&str, &str) = ("<!-- synod picture ", " -->\n");
 
 /// How long each frame of a GIF file lasts, in hundredths of a second, the unit of that format.
 const FRAME_CENTISECONDS: u16 = 12;
-/// How many frames are drawn in one run of the browser. The styles of each frame apply to all
-/// others, so the time grows with the square of this number, and a slow machine would time out.
-const BATCH_FRAMES_MAX: usize = 16;
-/// The style that pauses a picture at the time in `--at`, in light colours.
-const PAUSED_STYLE: &str = ":root{color-scheme:light!important}svg{display:block}.timed{\
-                     animation-delay:var(--at)!important;animation-play-state:paused!important}";
+/// The maximum height of a sheet with several frames, in pixels. A canvas cannot have any size.
+const SHEET_HEIGHT_MAX: u32 = 8_000;
+/// Replaces the images of a page with their PNG files, as `data:` URLs.
+const RASTERIZE_SCRIPT: &str = "onload = () => document.body.replaceChildren(
+    ...[...document.images].map((image) => {
+      const { naturalWidth: width, naturalHeight: height } = image;
+      const canvas = Object.assign(document.createElement('canvas'), { width, height });
+      canvas.getContext('2d').drawImage(image, 0, 0);
+      return canvas.toDataURL() + ' ';
+    }))";
 /// How long before its end a story is drawn as a still picture, in milliseconds.
 const STILL_BEFORE_END_MS: u32 = 500;
 
@@ -81,71 +87,72 @@ pub fn export_scene_picture(
 
 /// Renders the end of the story as a PNG file, large enough for a projector.
 fn render_last_frame_as_png(picture: &AnimatedSvg) -> Result<Vec<u8>, Failure> {
-    let mut browser = Browser::find_installed()?;
-    let size = display_size(picture);
-    let end = paused_animation_html(
-        &picture.svg,
-        picture.length_ms.saturating_sub(STILL_BEFORE_END_MS),
-    );
-    let page = browser::element_grid_html(&[end], size, PAUSED_STYLE);
-    browser.write_temporary_page("still.html", page.as_bytes())?;
-
-    // The window is a little higher than the picture, and has twice as many pixels.
-    let extra_flags = [
-        "--force-device-scale-factor=2",
-        "--default-background-color=00000000",
-    ];
-
-    let window = Size {
-        height: size.height + WINDOW_CHROME_HEIGHT,
-        ..size
-    };
-    let drawn = browser.screenshot("still.html", window, &extra_flags)?;
-    let rect = [0, 0, 2 * size.width as usize, 2 * size.height as usize];
-
-    let still = Pixels::decode_png(&drawn).and_then(|drawn| drawn.crop(rect)?.encode_png());
-    still.ok_or_else(bad_screenshot_error)
+    let stills = Stills::new(picture);
+    let end = stills.draw_at(picture.length_ms.saturating_sub(STILL_BEFORE_END_MS));
+    let mut files = rasterize(&[stills.join_into_sheet(&[&end], 2, "none")])?;
+    let png = files
+        .pop()
+        .and_then(|it| Pixels::decode_png(&it)?.encode_png());
+    png.ok_or_else(bad_image_error)
 }
 
 /// Renders the story as a GIF file.
 fn render_gif(picture: &AnimatedSvg) -> Result<Vec<u8>, Failure> {
-    let mut browser = Browser::find_installed()?;
-    // The time of each frame, in milliseconds: ten for each hundredth of a second.
-    let frames: Vec<u32> = (0..picture.length_ms)
-        .step_by(usize::from(FRAME_CENTISECONDS) * 10)
-        .collect();
-
-    let mut animation = Animation::default();
-    for frames in frames.chunks(BATCH_FRAMES_MAX) {
-        let frames: Vec<String> = frames
-            .iter()
-            .map(|ms| paused_animation_html(&picture.svg, *ms))
-            .collect();
-        for drawn in browser.screenshot_elements(&frames, display_size(picture), PAUSED_STYLE)? {
-            animation.add_frame(drawn.ok_or_else(bad_screenshot_error)?, FRAME_CENTISECONDS);
+    // Each still, and how long it lasts. Most of the time, nothing moves.
+    let stills = Stills::new(picture);
+    let mut frames: Vec<(String, u16)> = Vec::new();
+    for time_ms in (0..picture.length_ms).step_by(usize::from(FRAME_CENTISECONDS) * 10) {
+        let still = stills.draw_at(time_ms);
+        match frames.last_mut() {
+            Some((last, lasts)) if *last == still => *lasts += FRAME_CENTISECONDS,
+            _ => frames.push((still, FRAME_CENTISECONDS)),
         }
     }
-    animation.encode_gif().ok_or_else(bad_screenshot_error)
+
+    // The frames on one sheet share its styles and its font.
+    let batches = frames.chunks((SHEET_HEIGHT_MAX / picture.size.1).max(1) as usize);
+    let sheets = batches.clone().map(|frames| {
+        let frames: Vec<&str> = frames.iter().map(|(still, _)| still.as_str()).collect();
+        stills.join_into_sheet(&frames, 1, "#fff")
+    });
+    let files = rasterize(&sheets.collect::<Vec<_>>())?;
+
+    let (width, height) = (picture.size.0 as usize, picture.size.1 as usize);
+    let mut animation = Animation::default();
+    for (frames, file) in batches.zip(files) {
+        let sheet = Pixels::decode_png(&file).ok_or_else(bad_image_error)?;
+        for (index, (_, lasts)) in frames.iter().enumerate() {
+            let frame = sheet.crop([0, index * height, width, height]);
+            animation.add_frame(frame.ok_or_else(bad_image_error)?, *lasts);
+        }
+    }
+    animation.encode_gif().ok_or_else(bad_image_error)
 }
 
-fn bad_screenshot_error() -> Failure {
+/// Turns SVG files into PNG files, in one run of a browser.
+fn rasterize(drawings: &[String]) -> Result<Vec<Vec<u8>>, Failure> {
+    // A script may read the pixels of a `data:` URL, but not those of a file.
+    let mut page = format!("<!doctype html><script>{RASTERIZE_SCRIPT}</script><body hidden>");
+    for drawing in drawings {
+        let data = BASE64_STANDARD.encode(drawing);
+        page += &format!("<img src=\"data:image/svg+xml;base64,{data}\">");
+    }
+    let mut browser = Browser::find_installed()?;
+    browser.write_temporary_page("stills.html", page.as_bytes())?;
+    let document = browser.dump_document("stills.html")?;
+
+    let document = String::from_utf8_lossy(&document);
+    let urls = document.split("data:image/png;base64,").skip(1);
+    let files = urls.filter_map(|url| BASE64_STANDARD.decode(url.split(' ').next()?).ok());
+    let files: Vec<Vec<u8>> = files.collect();
+    (files.len() == drawings.len())
+        .then_some(files)
+        .ok_or_else(bad_image_error)
+}
+
+fn bad_image_error() -> Failure {
     let message = "the browser returned an unexpected image; export the picture as `.svg` instead";
     Failure::System(message.to_string())
-}
-
-/// Returns HTML that shows the picture at a time. A negative delay makes its animations start
-/// there.
-fn paused_animation_html(svg: &str, time_ms: u32) -> String {
-    format!(
-        "<div style=\"--at:-{}.{:03}s\">{svg}</div>",
-        time_ms / 1000,
-        time_ms % 1000
-    )
-}
-
-fn display_size(picture: &AnimatedSvg) -> Size {
-    let (width, height) = picture.size;
-    Size { width, height }
 }
 
 /// Appends a line with a hash, by which the file is recognized as ours. Programs ignore what comes

@@ -53,15 +53,13 @@ impl Pixels {
             return None;
         }
 
-        let bytes = (top..top + height).flat_map(|y| {
-            let start = (y * self.width + left) * self.channels;
-            &self.bytes[start..start + width * self.channels]
-        });
+        let columns = left * self.channels..(left + width) * self.channels;
+        let rows = (top..top + height).map(|y| &self.row(y)[columns.clone()]);
         Some(Pixels {
             width,
             height,
             channels: self.channels,
-            bytes: bytes.copied().collect(),
+            bytes: rows.collect::<Vec<_>>().concat(),
         })
     }
 

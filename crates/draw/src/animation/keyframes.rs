@@ -29,10 +29,51 @@ pub(super) struct Keyframes {
     n_movements: usize,
     /// The names of the visibility animations so far, for reuse.
     visibility_classes: BTreeMap<VisibilityKey, String>,
+    /// What each animation does, by its name.
+    pub timings: BTreeMap<String, Timing>,
+}
+
+/// When a part is visible, and how.
+#[derive(Debug)]
+pub(super) struct Timing {
+    interval: Range<u32>,
+    entrance: Entrance,
+    /// Its way within the loop. Empty for a part that neither moves nor fades.
+    waypoints: Vec<Waypoint>,
+}
+
+impl Timing {
+    /// Returns the CSS declarations that its keyframes give a part at a time, unless it is hidden.
+    pub fn style_at(&self, time_ms: u32) -> Option<String> {
+        let Range { start, end } = self.interval;
+        if !self.interval.contains(&time_ms) {
+            return None;
+        }
+        if self.waypoints.is_empty() {
+            let highlight_end = start + HIGHLIGHT_MS;
+            let is_new = self.entrance == Entrance::Highlighted
+                && (time_ms < highlight_end && highlight_end < end);
+            return Some(if is_new { "--ink:var(--accent)" } else { "" }.to_string());
+        }
+
+        let n_passed = self.waypoints.partition_point(|it| it.time_ms <= time_ms);
+        let from = self.waypoints[n_passed.saturating_sub(1)];
+        let to = self.waypoints.get(n_passed).unwrap_or(&from);
+        let elapsed_ms = f64::from(time_ms.saturating_sub(from.time_ms));
+        let progress = elapsed_ms / f64::from((to.time_ms - from.time_ms).max(1));
+        let mix = |from: i32, to: i32| f64::from(from) + f64::from(to - from) * progress;
+        let x = mix(from.position.x, to.position.x);
+        let y = mix(from.position.y, to.position.y);
+        let faded_in_ms = (time_ms - start).min(end - time_ms).min(FADE_MS);
+        let opacity = f64::from(faded_in_ms) / f64::from(FADE_MS);
+        Some(format!(
+            "opacity:{opacity:.2};transform:translate({x:.2}px,{y:.2}px)"
+        ))
+    }
 }
 
 /// How a part looks just after it has appeared.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Entrance {
     Plain,
     Highlighted,
@@ -63,6 +104,7 @@ impl Keyframes {
             poster_ms,
             n_movements: 0,
             visibility_classes: BTreeMap::new(),
+            timings: BTreeMap::new(),
         }
     }
 
@@ -119,6 +161,7 @@ impl Keyframes {
         self.close_animation();
 
         self.visibility_classes.insert(key, name.clone());
+        self.add_timing(&name, interval, entrance, &[]);
         name
     }
 
@@ -132,16 +175,33 @@ impl Keyframes {
         let name = format!("{}m{}", self.prefix, self.n_movements);
         self.n_movements += 1;
 
+        let n_inside = waypoints.partition_point(|waypoint| waypoint.time_ms < self.duration_ms);
         self.open_animation(&name);
         self.write_fades(interval);
-        self.write_movement(waypoints);
+        self.write_movement(&waypoints[..n_inside]);
         self.close_animation();
+        self.add_timing(&name, interval, Entrance::Plain, &waypoints[..n_inside]);
 
         // The poster frame is at rest, so a moving part is hidden where animation is off.
         Group::new()
             .set("class", format!("timed moves {name}"))
             .set("opacity", 0)
             .add(part)
+    }
+
+    fn add_timing(
+        &mut self,
+        name: &str,
+        interval: &Range<u32>,
+        entrance: Entrance,
+        waypoints: &[Waypoint],
+    ) {
+        let timing = Timing {
+            interval: interval.clone(),
+            entrance,
+            waypoints: waypoints.to_vec(),
+        };
+        self.timings.insert(name.to_string(), timing);
     }
 
     /// Writes the class of an animation, and opens its `@keyframes` rule.
@@ -195,13 +255,16 @@ impl Keyframes {
         }
     }
 
-    /// Writes a keyframe for each waypoint that lies inside the loop.
+    /// Writes a keyframe for each waypoint.
     fn write_movement(&mut self, waypoints: &[Waypoint]) {
-        let n_inside = waypoints.partition_point(|waypoint| waypoint.time_ms < self.duration_ms);
-        for (index, waypoint) in waypoints[..n_inside].iter().enumerate() {
+        for (index, waypoint) in waypoints.iter().enumerate() {
             // The first waypoint also applies from 0%, and the last one until the end of the loop.
             let from_start = if index == 0 { "0%," } else { "" };
-            let until_end = if index + 1 == n_inside { ",to" } else { "" };
+            let until_end = if index + 1 == waypoints.len() {
+                ",to"
+            } else {
+                ""
+            };
             let time = self.format_percentage(waypoint.time_ms);
             let Point { x, y } = waypoint.position;
             let _ = write!(

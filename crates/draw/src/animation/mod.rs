@@ -10,13 +10,16 @@
 mod canvas;
 mod keyframes;
 mod snapshots;
+mod stills;
 mod story;
 mod subtitles;
 mod timing;
 mod trajectories;
 
+pub use stills::Stills;
+
 use crate::animation::canvas::{MARGIN, WIDTH};
-use crate::animation::keyframes::{Entrance, Keyframes};
+use crate::animation::keyframes::{Entrance, Keyframes, Timing};
 use crate::animation::story::AnimatedStory;
 use crate::animation::subtitles::SubtitleTrack;
 use crate::geometry::Rect;
@@ -28,6 +31,7 @@ use scene::picture::frames::key_frames::KeyFrame;
 use scene::play::Play;
 use scene::run::Run;
 use serde::Serialize;
+use std::collections::BTreeMap;
 use svg::node::element::{Description, Group, SVG, Style, Title};
 
 /// How long the picture stands still at the end, in milliseconds.
@@ -61,6 +65,13 @@ pub struct AnimatedSvg {
     pub size: (u32, u32),
     /// The duration of one loop, in milliseconds.
     pub length_ms: u32,
+    /// Its height in units.
+    view_height: i32,
+    /// Its CSS, without the animations.
+    css: String,
+    /// The attributes with its language and direction.
+    text_attributes: String,
+    timings: BTreeMap<String, Timing>,
 }
 
 /// Draws a scene's story as a standalone animated SVG.
@@ -94,6 +105,7 @@ pub fn draw_animated_svg(
     let description = format!("{alt_text} {}", sentences.join(" "));
     let width_px = canvas::to_pixels(WIDTH);
     let height_px = canvas::to_pixels(height);
+    let direction = if is_right_to_left { "rtl" } else { "ltr" };
     let svg = SVG::new()
         .set("class", "animated")
         .set("viewBox", format!("0 0 {WIDTH} {height}"))
@@ -101,7 +113,7 @@ pub fn draw_animated_svg(
         .set("height", height_px)
         .set("role", "img")
         .set("lang", metadata.language)
-        .set("direction", if is_right_to_left { "rtl" } else { "ltr" })
+        .set("direction", direction)
         .add(Title::new(metadata.title))
         .add(Description::new().add(svg::node::Text::new(description)))
         .add(build_style(metadata.style, &keyframes))
@@ -117,6 +129,10 @@ pub fn draw_animated_svg(
         svg,
         size: (width_px, height_px),
         length_ms: duration_ms,
+        view_height: height,
+        css: metadata.style.to_string(),
+        text_attributes: format!("lang=\"{}\" direction=\"{direction}\"", metadata.language),
+        timings: keyframes.timings,
     }
 }
 
