@@ -244,7 +244,13 @@ pub(crate) fn detect_unsupported_inline_markup(
 ) -> impl Iterator<Item = ForeignMarkup> {
     let bytes = text.as_bytes();
     // All markup begins with one of these ASCII characters, so each offset is a character boundary.
-    let starts = range.filter(|offset| b"\\{:<%IiLlPpSsTt".contains(&bytes[*offset]));
+    // Letters begin a label, which needs a colon.
+    let has_colon = text[range.start..].contains(':');
+    let starts = range.filter(move |offset| match bytes[*offset].to_ascii_lowercase() {
+        b'\\' | b'{' | b':' | b'<' | b'%' => true,
+        b'i' | b'l' | b'p' | b's' | b't' => has_colon,
+        _ => false,
+    });
 
     starts.filter_map(move |offset| detect_inline_markup_at(text, offset))
 }
