@@ -5,6 +5,7 @@ use crate::cli::failure::Failure;
 use crate::cli::fs::missing_scenes::warn_about_missing_scenes;
 use crate::cli::fs::output::{OutputChanges, OutputKind, StagedOutput};
 use crate::cli::fs::withdrawn::{list_lessons_of_site, refuse_leftovers};
+use crate::cli::images::{scale_down_photos, warn_if_too_large};
 use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{
     eprint_escaped, print_diagnostics, print_note, print_unless_quiet, print_warning,
@@ -14,6 +15,7 @@ use crate::cli::{fs, render};
 use diagnostic::{Diagnostics, format_count_with_noun};
 use generator::page::course::series::SiteDeck;
 use generator::site::{self, BuildOptions, DeckReader, Inputs, Site};
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
@@ -36,7 +38,7 @@ pub fn build_and_write_deck(options: &Options, mut extras: BuildOptions) -> Resu
     fs::files::save_search_cache(&options.content, &inputs.checks, &site.checks);
     render::previews::add_link_preview_images(options, &mut site, true)?;
 
-    let changes = write_site(options, &site)?;
+    let changes = write_site(options, &site, &BTreeSet::new())?;
     print_build_summary(options, &site, &changes, started.elapsed())?;
     report_omitted_notes(options, site.omits_notes(), NOTES_HINT)
 }
@@ -54,8 +56,13 @@ pub fn report_omitted_notes(
 }
 
 /// Writes the pages of a deck to its output folder, and warns about those that somebody has edited.
-pub fn write_site(options: &Options, site: &Site) -> Result<OutputChanges, Failure> {
-    let mut output = stage_site_files(options, site)?;
+/// The caller knows that the folder has the `current` files already.
+pub fn write_site(
+    options: &Options,
+    site: &Site,
+    current: &BTreeSet<String>,
+) -> Result<OutputChanges, Failure> {
+    let mut output = stage_other_files(options, site, current)?;
     output.set_table(options.table_name());
     // Without its front page, the lessons of an earlier site would stay public unnoticed.
     let mut lessons = Vec::new();
@@ -119,12 +126,22 @@ impl WithdrawnLesson {
 
 /// Writes drafts of the pages of a deck, and of its translations, which have a folder each.
 pub fn stage_site_files(options: &Options, site: &Site) -> Result<StagedOutput, Failure> {
-    StagedOutput::prepare(
-        &options.out,
-        OutputKind::Deck,
-        site.all_bytes(),
-        options.quiet,
-    )
+    stage_other_files(options, site, &BTreeSet::new())
+}
+
+fn stage_other_files(
+    options: &Options,
+    site: &Site,
+    current: &BTreeSet<String>,
+) -> Result<StagedOutput, Failure> {
+    let files = site.all_files().into_iter().map(|(name, file)| {
+        let bytes = (!current.contains(&name)).then(|| file.bytes());
+        if let Some(bytes) = &bytes {
+            warn_if_too_large(options, site, &options.out.join(&name), bytes);
+        }
+        (name, bytes)
+    });
+    StagedOutput::prepare(&options.out, OutputKind::Deck, files, options.quiet)
 }
 
 /// Moves drafts to their final paths, and warns about pages that somebody has edited.
@@ -161,8 +178,17 @@ pub fn read_build_inputs(options: &Options, extras: BuildOptions) -> Result<Inpu
     })
 }
 
-/// Calls [`site::build`], and prints its progress, errors and warnings. Writes no files.
+/// Like [`check_and_report`], for a command that goes on to use all photos.
 pub fn build_and_report(
+    options: &Options,
+    reader: &DeckReader<'_>,
+    decks: Option<&[SiteDeck]>,
+) -> Result<Site, Failure> {
+    check_and_report(options, reader, decks).inspect(|site| scale_down_photos(options, site))
+}
+
+/// Calls [`site::build`], and prints its progress, errors and warnings. Writes no files.
+pub fn check_and_report(
     options: &Options,
     reader: &DeckReader<'_>,
     decks: Option<&[SiteDeck]>,

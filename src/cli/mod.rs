@@ -6,6 +6,7 @@ pub mod commands;
 mod export_file;
 mod failure;
 pub mod fs;
+mod images;
 mod lsp;
 mod pdf_reader;
 pub mod render;

@@ -7,6 +7,7 @@ pub mod concurrent_builds;
 pub mod file_safety;
 pub mod named_table;
 pub mod output_folder;
+mod photos;
 pub mod private_material;
 pub mod scripting;
 pub mod terminal;

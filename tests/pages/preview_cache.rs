@@ -2,10 +2,11 @@
 //! build. Otherwise the browser would load them twice, and show something wrong in between.
 
 use crate::pages::markup::bank_deck;
+use std::sync::Arc;
 use support::deck::build_or_panic;
 use support::suite::quick_or_full;
-use synod::site::Inputs;
 use synod::site::preview::PreviewCache;
+use synod::site::{BakeCache, Inputs};
 
 /// Replaces a text in a file of a deck.
 fn replace_in_file(deck: &mut Inputs, file: &str, old: &str, new: &str) {
@@ -34,7 +35,7 @@ fn previews_equal_the_full_build_after_every_change() {
         quick_or_full(rows.join("\n"), table.clone()).into(),
     );
 
-    let mut previews = PreviewCache::default();
+    let (mut previews, mut baked) = (PreviewCache::default(), BakeCache::default());
     for (page, file, old, new) in [
         ("22.html", "deck.toml", "title = \"", "title = \"New: "),
         ("22.html", "slides.tsv", " the ", " THE "),
@@ -45,7 +46,8 @@ fn previews_equal_the_full_build_after_every_change() {
         ("de/22.html", "translations/de.tsv", "Kunde", "Kundin"),
     ] {
         replace_in_file(&mut deck, file, old, new);
-        let slides = previews.render_slides(&deck, &[page.into(), "overview.html".into()]);
+        let open = [page.into(), "overview.html".into()];
+        let slides = previews.render_slides(&Arc::new(deck.clone()), &open, &mut baked);
 
         assert_eq!(slides.len(), 1, "{page} after {new}");
         let site = build_or_panic(&deck);
@@ -66,10 +68,8 @@ fn a_deck_with_an_error_has_no_previews() {
         ("\nx\t", "\n9\t", 1),
     ] {
         replace_in_file(&mut deck, "slides.tsv", old, new);
-        assert_eq!(
-            previews.render_slides(&deck, &open).len(),
-            n_slides,
-            "{new}"
-        );
+        let inputs = Arc::new(deck.clone());
+        let slides = previews.render_slides(&inputs, &open, &mut BakeCache::default());
+        assert_eq!(slides.len(), n_slides, "{new}");
     }
 }

@@ -19,6 +19,7 @@ pub mod deck;
 pub mod files;
 pub mod mixed_talk;
 pub mod pdf_files;
+pub mod photos;
 pub mod reference_runs;
 pub mod studio_build;
 pub mod suite;

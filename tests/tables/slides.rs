@@ -18,6 +18,7 @@ pub fn parse_slide_table(table: &[u8], found: &mut Diagnostics) -> Vec<Slide> {
         language: "en",
         macros: &Default::default(),
         files: &BTreeMap::new(),
+        images: &Default::default(),
         translation: None,
         reveal: Default::default(),
     };

@@ -166,9 +166,9 @@ fn logo_css(
 ) -> Option<String> {
     match Image::load(&name.value, captions.files) {
         Ok(image) => {
-            diagnostics.extend(image.warnings.iter().map(|(message, help)| {
-                Diagnostic::warning(name.span.clone(), message.as_str()).help(*help)
-            }));
+            for (message, help) in image.list_warnings(&name.value, true) {
+                diagnostics.push(Diagnostic::warning(name.span.clone(), message).help(help));
+            }
             Some(format!(".logo{{{}}}", image.to_css_background()))
         }
         Err((message, help)) => {

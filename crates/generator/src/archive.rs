@@ -25,6 +25,9 @@ const UNPACKED_MAX: u64 = 128 << 20;
 /// The maximum number of its files and folders.
 const ENTRIES_MAX: usize = 20_000;
 
+/// The size of a file above which it is compressed with less effort, in bytes.
+const THOROUGH_BYTES_MAX: u64 = 400_000;
+
 /// How long the name of a deck's folder may be: with an extension it must fit into 255 bytes, and
 /// with the names of pages and of a folder to unpack it in, into the 260 characters of a path on
 /// Windows.
@@ -72,18 +75,26 @@ fn write_zip<'a>(
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
 
     for (name, bytes) in files {
-        archive.start_file(format!("{folder}/{name}"), file_options())?;
+        let options = file_options(&name, bytes.len() as u64);
+        archive.start_file(format!("{folder}/{name}"), options)?;
         archive.write_all(&bytes)?;
     }
 
     Ok(archive.finish()?.into_inner())
 }
 
-fn file_options() -> SimpleFileOptions {
+fn file_options(name: &str, n_bytes: u64) -> SimpleFileOptions {
+    let (method, level) = match name.rsplit('.').next() {
+        Some("avif" | "jpg" | "webp") => (CompressionMethod::Stored, None),
+        // Most of such a page is an image in Base64, where looking for repetitions is in vain.
+        _ if n_bytes > THOROUGH_BYTES_MAX => (CompressionMethod::Deflated, Some(2)),
+        _ => (CompressionMethod::Deflated, None),
+    };
     SimpleFileOptions::default()
         // By default, each entry names the system that wrote it, so the bytes would differ.
         .system(zip::System::Unix)
-        .compression_method(CompressionMethod::Deflated)
+        .compression_method(method)
+        .compression_level(level)
         .last_modified_time(DateTime::default())
         .unix_permissions(0o644)
 }
@@ -95,16 +106,17 @@ fn file_options() -> SimpleFileOptions {
 ///
 /// If these bytes are no archive.
 pub fn set_date(archive: &[u8], date: DateTime, unix_seconds: u32) -> ZipResult<Vec<u8>> {
-    let mut options = file_options().last_modified_time(date).into_full_options();
     // The first byte says that only the time of the last change follows.
     let timestamp = [&[1_u8][..], &unix_seconds.to_le_bytes()[..]].concat();
-    options.add_extra_field(EXTENDED_TIMESTAMP, timestamp, false)?;
 
     let mut archive = ZipArchive::new(Cursor::new(archive))?;
     let mut dated = ZipWriter::new(Cursor::new(Vec::new()));
     for index in 0..archive.len() {
         let mut file = archive.by_index(index)?;
-        dated.start_file(file.name()?, options.clone())?;
+        let options = file_options(&file.name()?, file.size());
+        let mut options = options.last_modified_time(date).into_full_options();
+        options.add_extra_field(EXTENDED_TIMESTAMP, &timestamp, false)?;
+        dated.start_file(file.name()?, options)?;
         std::io::copy(&mut file, &mut dated)?;
     }
     Ok(dated.finish()?.into_inner())

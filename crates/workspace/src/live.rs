@@ -102,7 +102,7 @@ impl LiveDeck {
             Some(errors) => errors.problems.clone(),
             None => problems::describe_all(&build.inputs.content, &build.diagnostics),
         };
-        // The other files are images for link previews in chats.
+        // The other files are images. Served pages embed theirs, and none needs a link preview.
         let pages = site
             .all_files()
             .into_iter()
@@ -251,19 +251,20 @@ impl LiveDeck {
             name,
             hash,
             &attributes,
-            &contents.text(),
+            &contents.standalone_text(),
         ))
     }
 
     fn render_for_editor(&self, name: &str, is_recording: bool) -> Option<String> {
         let served = self.pages.get(name)?;
         if is_recording {
-            let page = preview::render_slide_for_story_recording(&self.trusted_inputs(), name)?;
-            return Some(page.text().to_string());
+            let inputs = Arc::new(self.trusted_inputs());
+            let page = preview::render_slide_for_story_recording(&inputs, name)?;
+            return Some(page.standalone_text());
         }
         if !self.has_own_templates() && !is_read_only_page(name) {
             let page = served.simulated.as_ref().unwrap_or(&served.contents);
-            return Some(page.text().to_string());
+            return Some(page.standalone_text());
         }
         let site = self.trusted_site.get_or_init(|| {
             let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
@@ -274,7 +275,7 @@ impl LiveDeck {
         let page = site
             .simulated_page(name)
             .or(site.all_files().remove(name))?;
-        Some(page.text().to_string())
+        Some(page.standalone_text())
     }
 
     /// Returns the inputs for the editor's pages: with notes, and without the deck's own scripts.

@@ -219,7 +219,7 @@ pub(super) struct Rebuilder {
     /// The results of finished jobs. `.checks` only gets them once the deck has no errors.
     results: ResultCache,
     last_built: Option<Arc<Inputs>>,
-    bake_cache: BakeCache,
+    pub bake_cache: BakeCache,
     /// The job that the host should be running.
     job: Option<SearchJob>,
     n_jobs: JobId,

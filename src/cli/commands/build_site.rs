@@ -74,6 +74,7 @@ pub fn build_course_as_one_site(options: &Options, notes: bool) -> Result<(Site,
         let files = site.all_files().into_iter();
         let files = files.map(|(path, file)| (format!("{}/{path}", deck.name), file.clone()));
         built.front.files.extend(files);
+        built.front.images.extend_from_slice(&site.images);
     }
     Ok((built.front, built.sites.iter().any(Site::omits_notes)))
 }

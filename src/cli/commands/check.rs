@@ -1,7 +1,7 @@
 //! Checks a deck without writing anything, and prints its diagnostics for people or as JSON.
 
 use crate::cli::arguments::Options;
-use crate::cli::build::{build_and_report, read_build_inputs};
+use crate::cli::build::{check_and_report, read_build_inputs};
 use crate::cli::failure::Failure;
 use crate::cli::fs::missing_scenes::warn_about_missing_scenes;
 use crate::cli::terminal::print::{print_bytes, print_unless_quiet};
@@ -74,7 +74,7 @@ struct Related {
 
 /// Checks a deck, and prints the result for people.
 pub fn check_deck(options: &Options) -> Result<(), Failure> {
-    let site = build_and_report(options, &DeckReader::new(&read_inputs(options)?), None)?;
+    let site = check_and_report(options, &DeckReader::new(&read_inputs(options)?), None)?;
 
     let mut text = String::new();
     for SimulatedScene { name, reason } in &site.simulated_scenes {

@@ -9,6 +9,7 @@ use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
 use generator::site::Inputs;
 use protocol::program::Program;
+use std::borrow::Cow;
 use std::path::Path;
 
 /// Writes a protocol as a TLA+ module with its configurations.
@@ -30,7 +31,7 @@ pub fn export_tla_command(
     let names: Vec<&str> = exported.iter().map(|(file, _)| file.as_str()).collect();
     let files = exported
         .iter()
-        .map(|(file, text)| (file.clone(), text.as_bytes().into()));
+        .map(|(file, text)| (file.clone(), Cow::from(text.as_bytes())));
     StagedOutput::prepare(folder, OutputKind::Export, files, options.quiet)?.move_into_place()?;
 
     print_unless_quiet(

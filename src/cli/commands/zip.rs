@@ -9,6 +9,7 @@ use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
 use crate::cli::fs::course::is_course_folder;
 use crate::cli::fs::{disk, files};
+use crate::cli::images::warn_if_too_large;
 use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::print_unless_quiet;
 use diagnostic::format_count_with_noun;
@@ -47,6 +48,7 @@ pub fn zip_deck_or_course(
 
     check_safe_to_overwrite(&file, "an archive", archive::is_synod_archive)?;
     disk::write_atomically(&file, &bytes)?;
+    warn_if_too_large(options, &site, &file, &bytes);
     report_omitted_notes(options, omits_notes, NOTES_HINT)?;
 
     // The archive also contains the guide.

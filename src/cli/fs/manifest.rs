@@ -46,6 +46,11 @@ impl Manifest {
         self.entries.insert((name.to_string(), checksum(bytes)));
     }
 
+    /// Adds a file as another manifest has it.
+    pub fn copy_entry(&mut self, other: &Manifest, name: &str) {
+        self.entries.extend(other.find_entry(name).cloned());
+    }
+
     /// Parses a manifest. Malformed lines are skipped, and so is a whole manifest whose format is
     /// newer than ours.
     pub fn parse(text: &str) -> Manifest {
@@ -94,10 +99,14 @@ impl Manifest {
 
     /// Returns whether Synod wrote a file with this name.
     pub fn has_file(&self, name: &str) -> bool {
+        self.find_entry(name).is_some()
+    }
+
+    fn find_entry(&self, name: &str) -> Option<&(String, String)> {
         // The empty checksum sorts before all entries with this name.
         let from = (name.to_string(), String::new());
         let next = self.entries.range(from..).next();
-        next.is_some_and(|(known, _)| known == name)
+        next.filter(|(known, _)| known == name)
     }
 
     /// Returns the names of all files.

@@ -81,11 +81,12 @@ pub struct StagedOutput {
 
 impl StagedOutput {
     /// Writes drafts of those files that the folder does not have yet. Creates the folder if
-    /// necessary, and waits until no other command writes to it.
+    /// necessary, and waits until no other command writes to it. A file with `None` for its bytes
+    /// is known to be there, and in the manifest.
     pub fn prepare<'f>(
         folder: &Path,
         purpose: OutputKind,
-        files: impl IntoIterator<Item = (String, Cow<'f, [u8]>)>,
+        files: impl IntoIterator<Item = (String, impl Into<Option<Cow<'f, [u8]>>>)>,
         quiet: bool,
     ) -> Result<StagedOutput, Failure> {
         let was_created = disk::create_folder_if_missing(folder)?;
@@ -117,7 +118,11 @@ impl StagedOutput {
         // Each file is in memory only until its draft is on the disk.
         let mut foreign = Vec::new();
         for (name, bytes) in files {
-            output.stage_file(name, &bytes, &mut foreign)?;
+            let [earlier, next] = &mut output.manifests;
+            match bytes.into() {
+                Some(bytes) => output.stage_file(name, &bytes, &mut foreign)?,
+                None => next.copy_entry(earlier, &name),
+            }
         }
         refuse_to_overwrite_foreign_files(&foreign)?;
 

@@ -5,6 +5,7 @@ use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
 use crate::cli::fs::manifest::{DECK_MANIFEST, Manifest, has_generator_mark, read_deck_manifest};
 use crate::cli::terminal::paths::ShownPath;
+use deck::image::{IMAGES_FOLDER, is_published_image_name};
 use deck::settings::is_language_tag;
 use generator::page::course::series::{SOURCE_ARCHIVE, STUDIO_FOLDER};
 use generator::page::documents::talk::is_page_of_whole_talk;
@@ -64,7 +65,11 @@ pub fn list_unlisted_files(folder: &Path, earlier: &Manifest, next: &Manifest) -
     let pictures = names.iter().filter_map(|name| name.strip_suffix(".html"));
     let mut pictures: Vec<String> = pictures.map(|stem| format!("{stem}.png")).collect();
     pictures.retain(|name| is_unlisted(name) && folder.join(name).is_file());
-    [names, pictures].concat()
+
+    let images = list_names(&folder.join(IMAGES_FOLDER), fs::FileType::is_file).into_iter();
+    let images = images.filter(|name| is_published_image_name(name));
+    let images = images.map(|name| format!("{IMAGES_FOLDER}{name}"));
+    [names, pictures, images.filter(is_unlisted).collect()].concat()
 }
 
 /// Returns whether a file has a name and contents that a build could have given it.

@@ -1,7 +1,7 @@
 //! Prints exam sheets and their answer key to two PDF files.
 
 use crate::cli::arguments::Options;
-use crate::cli::build::{build_and_report, check_safe_to_overwrite};
+use crate::cli::build::{check_and_report, check_safe_to_overwrite};
 use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
@@ -32,7 +32,7 @@ pub fn print_exam(
     is_seed_random: bool,
 ) -> Result<(), Failure> {
     let mut inputs = files::read_deck(options)?;
-    let site = build_and_report(options, &DeckReader::new(&inputs), None)?;
+    let site = check_and_report(options, &DeckReader::new(&inputs), None)?;
     files::save_search_cache(&options.content, &inputs.checks, &site.checks);
     if let Some(tag) = exam
         .language

@@ -9,6 +9,7 @@ use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
+use crate::cli::images::warn_if_too_large;
 use crate::cli::render::browser::Browser;
 use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
 use crate::cli::terminal::paths::ShownPath;
@@ -55,6 +56,7 @@ pub fn print_deck_to_pdf(
 
     let document = print_site(&site, layout)?;
     disk::write_atomically(&file, &document)?;
+    warn_if_too_large(options, &site, &file, &document);
     report_omitted_notes(options, site.omits_notes(), PRINT_NOTES_HINT)?;
     let hint = if layout == "stories" {
         " (a handout; `--print screen` gives the slides as presented)"
@@ -69,7 +71,8 @@ pub fn print_deck_to_pdf(
 
 /// Returns a site as a PDF document.
 fn print_site(site: &Site, layout: &str) -> Result<Vec<u8>, Failure> {
-    let page = links::make_links_absolute_or_disable(&site.files[PRINT_PAGE].text(), &site.address);
+    let page = site.files[PRINT_PAGE].standalone_text();
+    let page = links::make_links_absolute_or_disable(&page, &site.address);
     print_page(&page, layout)
 }
 

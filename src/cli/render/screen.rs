@@ -8,6 +8,7 @@ use crate::cli::build::{
 use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
+use crate::cli::images::warn_if_too_large;
 use crate::cli::render::browser::Browser;
 use crate::cli::render::pdf::{missing_translation_error, prepare_headings_for_bookmarks};
 use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
@@ -109,6 +110,7 @@ pub fn export_for_screen(
 
     let bytes = format.convert(&page)?;
     disk::write_atomically(&file, &bytes)?;
+    warn_if_too_large(options, &site, &file, &bytes);
     let hint = match format {
         ScreenFormat::PowerPoint => NOTES_HINT,
         ScreenFormat::Pdf => PRINT_NOTES_HINT,

@@ -1,7 +1,7 @@
 //! Turns one slide into a PNG file, as readers see it in a browser.
 
 use crate::cli::arguments::{Options, ScreenshotOptions};
-use crate::cli::build::{build_and_report, check_safe_to_overwrite};
+use crate::cli::build::{check_and_report, check_safe_to_overwrite};
 use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
 use crate::cli::render::browser::{self, Browser, Size, WINDOW_CHROME_HEIGHT};
@@ -15,7 +15,7 @@ use generator::site::{DeckReader, Site, SlidePage};
 /// Builds the deck in memory, and writes a picture of one of its slides.
 pub fn write_screenshot(options: &Options, request: &ScreenshotOptions) -> Result<(), Failure> {
     let inputs = files::read_deck(options)?;
-    let site = build_and_report(options, &DeckReader::new(&inputs), None)?;
+    let site = check_and_report(options, &DeckReader::new(&inputs), None)?;
     files::save_search_cache(&options.content, &inputs.checks, &site.checks);
     let site = match &request.language {
         Some(tag) => (site.translations.get(tag)).ok_or_else(|| missing_translation_error(tag))?,

@@ -8,6 +8,7 @@ mod export;
 mod folder_watcher;
 pub mod save;
 pub mod serve;
+mod written;
 
 use crate::cli::arguments::{Options, WatchOptions};
 use crate::cli::build::{print_column_uses, report_omitted_notes, write_site};
@@ -17,6 +18,7 @@ use crate::cli::fs::files;
 use crate::cli::fs::locate;
 use crate::cli::fs::missing_scenes::warn_about_missing_scenes;
 use crate::cli::fs::output;
+use crate::cli::images::scale_down_photos;
 use crate::cli::render::previews;
 use crate::cli::search_thread::SearchThread;
 use crate::cli::terminal::paths::ShownPath;
@@ -24,6 +26,7 @@ use crate::cli::terminal::print::{eprint_styled, open_in_browser, print_unless_q
 use crate::cli::watch::folder_watcher::{FolderWatcher, WatchEvent};
 use crate::cli::watch::save::EditorRequest;
 use crate::cli::watch::serve::Server;
+use crate::cli::watch::written::WrittenFiles;
 use deck::image::has_image_extension;
 use diagnostic::escape::escape_for_terminal;
 use diagnostic::{Diagnostic, format_count_with_noun, report};
@@ -90,6 +93,7 @@ pub fn watch_and_serve_with_callback(
         server,
         event_sender,
         last_read: None,
+        written: WrittenFiles::default(),
         write_failure: None,
         last_good_deck: Arc::default(),
         printed_warnings: Vec::new(),
@@ -142,6 +146,7 @@ struct Watch<'a> {
     event_sender: Sender<WatchEvent>,
     /// Whether the files could be read last time. `None` at first, and while the trace has errors.
     last_read: Option<Result<(), String>>,
+    written: WrittenFiles,
     /// The reason and the time, if the last build could not be written.
     write_failure: Option<(String, Instant)>,
     /// The last whole build without errors. A preview may turn out to be part of a failing one.
@@ -214,12 +219,11 @@ impl Watch<'_> {
     }
 
     fn preview_open_slides(&mut self) {
-        if self.last_read != Some(Ok(())) {
+        let open = self.server.recently_served_slides();
+        if self.last_read != Some(Ok(())) || open.is_empty() {
             return;
         }
-        let preview = self
-            .workspace
-            .preview_slides(&self.server.recently_served_slides());
+        let preview = self.workspace.preview_slides(&open);
         if let Some(deck) = self.server.live_deck().with_preview(&preview) {
             self.server.serve_deck(deck);
             std::thread::sleep(HEAD_START);
@@ -314,6 +318,7 @@ impl Watch<'_> {
         let mut site = build.site.take().expect("there are no errors");
 
         self.print_new_warnings(&build.diagnostics);
+        scale_down_photos(self.options, &site);
         let published = previews::add_link_preview_images(self.options, &mut site, false)
             .and_then(|()| self.write_and_serve(site, &build, started));
         match published {
@@ -359,7 +364,9 @@ impl Watch<'_> {
         build: &Build,
         started: Instant,
     ) -> Result<(), Failure> {
-        let changes = write_site(self.options, &site)?;
+        let current = self.written.list_current(&self.options.out, &site);
+        let changes = write_site(self.options, &site, &current)?;
+        self.written.record(&self.options.out, &site, &current);
         if site.omits_notes() && !std::mem::replace(&mut self.has_reported_notes, true) {
             let hint = "only the presenter view that is served here shows them";
             let _ = report_omitted_notes(self.options, true, hint);

@@ -11,6 +11,8 @@ use support::browser::decks::{
     HEADER, bank_project_dir, build_with_settings, file_url, repository_root,
 };
 use support::browser::engine::Browser;
+use support::command::run_synod;
+use support::photos::{create_photo_deck, encode_photo, with_orientation};
 
 /// Runs Synod with an output path as its last argument, and returns that path.
 fn export_file(arguments: &[&str], file: &str) -> PathBuf {
@@ -118,6 +120,45 @@ pub async fn pdf_has_the_chosen_pages_and_bookmarks(_: &mut Browser) {
     );
     let bytes = fs::read(file).expect("it was written");
     assert!(String::from_utf8_lossy(&bytes).contains(&format!("/Title ({title} for ever)")));
+}
+
+/// The pages with all slides find their images on the disk, and the single file needs none.
+pub async fn large_images_show_from_disk(browser: &mut Browser) {
+    let photo = with_orientation(&encode_photo([640, 480], true, 90), 6);
+    let deck = create_photo_deck([photo]);
+    assert!(
+        run_synod(deck.path(), &["build", "--single"])
+            .status
+            .success()
+    );
+    let dist = deck.path().join("dist");
+    for page in ["overview.html", "print.html", "read.html", "1.html"] {
+        browser.open(&file_url(&dist, page)).await;
+        let size = "[document.images[0].naturalWidth, document.images[0].naturalHeight]";
+        assert_eq!(browser.eval(size).await, json!([480, 640]), "{page}");
+    }
+
+    fs::remove_dir_all(dist.join("images")).expect("it is there");
+    browser.open(&file_url(&dist, "deck.html#1.html")).await;
+    let frames = "[...document.querySelectorAll('iframe')]";
+    let has_photo = "frame => frame.contentDocument?.images[0]?.naturalWidth === 480";
+    browser
+        .wait_for(&format!("{frames}.some({has_photo})"))
+        .await;
+    assert_eq!(browser.eval("document.styleSheets.length").await, json!(1));
+}
+
+/// The limit for an image within a sentence applies neither to a figure nor to one that fills.
+pub async fn images_are_large_on_the_page_to_read(browser: &mut Browser) {
+    let deck = create_photo_deck([encode_photo([640, 480], true, 90)]);
+    let table = "title\tsubtitle\nA\tB\nC\t![a](1.jpg)\nD\t![fill: a](1.jpg)\n";
+    fs::write(deck.path().join("content/slides.tsv"), table).expect("it can be written");
+    assert!(run_synod(deck.path(), &["build"]).status.success());
+    let page = file_url(&deck.path().join("dist"), "read.html");
+    browser.open(&page).await;
+    let is_whole = "it => it.height > 300 && Math.abs(it.width / it.height - 4 / 3) < 0.01";
+    let checks = format!("[...document.images].map({is_whole})");
+    assert_eq!(browser.eval(&checks).await, json!([true, true]));
 }
 
 const LIST: &str = "- The first point<br>- The second point<br>- The third point";

@@ -9,6 +9,8 @@ in_engine! { chromium, CHROMIUM:
     animated_svg::svg_plays_every_sentence,
     animated_svg::reduced_motion_shows_all_sentences,
     files::points_appear_one_by_one,
+    files::large_images_show_from_disk,
+    files::images_are_large_on_the_page_to_read,
     files::png_has_double_resolution,
     files::pdf_has_the_chosen_pages_and_bookmarks,
     files::link_preview_shows_the_whole_slide,
@@ -33,4 +35,5 @@ in_engine! { chromium, CHROMIUM:
 in_other_engines! {
     animated_svg::svg_plays_every_sentence,
     files::points_appear_one_by_one,
+    files::large_images_show_from_disk,
 }

@@ -3,6 +3,7 @@
 use crate::caption::sanitizer::ROLES;
 use crate::caption::steps::Reveal;
 use crate::formula::macros::Macros;
+use crate::image::ImageSet;
 use crate::value_names::ValueNames;
 use std::collections::BTreeMap;
 use table::translation::Translation;
@@ -79,6 +80,8 @@ pub struct CaptionContext<'a> {
     pub macros: &'a Macros,
     /// The files of the deck, with its images.
     pub files: &'a BTreeMap<String, Vec<u8>>,
+    /// Collects the images that the texts load.
+    pub images: &'a ImageSet,
     /// The translation, if the pages are in another language.
     pub translation: Option<&'a Translation>,
     /// The steps in which the slide of the text appears.

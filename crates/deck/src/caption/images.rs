@@ -9,6 +9,7 @@ use crate::image::options::{ImageOptions, Width};
 use crate::image::pdf_page::PageText;
 use crate::links;
 use std::ops::Range;
+use std::sync::Arc;
 
 /// The proportions of a photo that can be cropped to those of a screen without losing its subject.
 const CROPPED_RATIOS: Range<f64> = 1.3..2.2;
@@ -146,7 +147,7 @@ fn load_image(
     raw: &RawImage<'_>,
     options: ImageOptions,
     description: &str,
-) -> Option<Image> {
+) -> Option<Arc<Image>> {
     let RawImage { name, range, .. } = raw;
     let image = match Image::load(name, input.context.files) {
         Ok(image) => image,
@@ -165,14 +166,16 @@ fn load_image(
             format!("describe it between the brackets: `![{side}two copies of a ledger]({name})`");
         input.report_warning(range.clone(), message, help);
     }
-    for (message, help) in &image.warnings {
-        input.report_warning(range.clone(), message, *help);
+    for (message, help) in image.list_warnings(name, false) {
+        input.report_warning(range.clone(), message, help);
     }
+    input.context.images.insert(&image);
     Some(image)
 }
 
 fn render_backdrop(input: &Input<'_>, image: &Image, description: &str) -> Backdrop {
-    let page = PageText::parse(&input.context.files[&image.path]);
+    let file = (!image.is_photo()).then(|| &input.context.files[&image.path]);
+    let page = file.and_then(|file| PageText::parse(file));
     let folder = image.path.rfind('/').map_or("", |end| &image.path[..=end]);
     let resolve_link = |target: &str| {
         if links::is_external_url(target) {
@@ -187,7 +190,7 @@ fn render_backdrop(input: &Input<'_>, image: &Image, description: &str) -> Backd
         .map(|page| page.to_overlay(width, height, resolve_link));
     Backdrop {
         image: image.to_img_tag(description),
-        is_croppable: image.is_photo && CROPPED_RATIOS.contains(&(width as f64 / height as f64)),
+        is_croppable: image.is_photo() && CROPPED_RATIOS.contains(&(width as f64 / height as f64)),
         overlay,
         text: page.map(|page| page.to_plain_text()).unwrap_or_default(),
     }

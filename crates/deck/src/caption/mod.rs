@@ -282,6 +282,7 @@ pub fn render_for_test(text: &str) -> Caption {
         language: "en",
         macros: &Default::default(),
         files: &Default::default(),
+        images: &Default::default(),
         translation: None,
         reveal: Reveal::default(),
     };
@@ -337,6 +338,7 @@ mod tests {
             language,
             macros: &Macros::default(),
             files: &BTreeMap::from(files),
+            images: &Default::default(),
             translation: None,
             reveal: super::Reveal::default(),
         };

@@ -1,20 +1,15 @@
-//! Loads an image of a deck into an `<img>` with a `data:` URL, so that a page remains a single
-//! file.
-//!
-//! An SVG in an `<img>` cannot run scripts or load anything.
+//! Finds the image that a text names among the files of a deck, and prepares it for pages.
 
 pub(crate) mod options;
 pub mod pdf_page;
+mod prepared;
 pub mod raster_image;
 mod strip;
 mod svg_image;
 
+pub use prepared::{IMAGES_FOLDER, Image, ImageSet, PLACEHOLDER_PREFIX, is_published_image_name};
 pub use strip::{strip_embedded_images, strip_metadata};
 
-use crate::code::highlight::escape_html;
-use crate::image::strip::svg::ImageError;
-use base64::Engine;
-use base64::prelude::BASE64_STANDARD;
 use diagnostic::help::Help;
 use diagnostic::suggest;
 use percent_encoding::percent_decode_str;
@@ -29,108 +24,6 @@ pub const FILE_BYTES_MAX: usize = 16 << 20;
 pub const TOTAL_BYTES_MAX: usize = 64 << 20;
 /// The maximum number of folders between the folder of a deck and an image.
 pub const DEPTH_MAX: usize = 8;
-
-/// The width or height in pixels above which an image gets a warning: no screen can use more.
-const PIXELS_MAX: usize = 4_000;
-/// The size in bytes above which an image gets a warning, because its slide opens slowly.
-const BYTES_MAX: usize = 2_000_000;
-
-/// An image for a page.
-pub struct Image {
-    data_url: String,
-    width: usize,
-    height: usize,
-    /// Its path in the deck.
-    pub path: String,
-    /// Whether its format is one for photos.
-    pub is_photo: bool,
-    /// Warnings about the image, each with a hint.
-    pub warnings: Vec<(String, &'static str)>,
-}
-
-impl Image {
-    /// Loads the image `name` from the files of a deck, or returns an error message and a hint.
-    pub fn load(name: &str, files: &BTreeMap<String, Vec<u8>>) -> Result<Image, (String, Help)> {
-        let path = find_image_file(name, files)?;
-        let bytes = &files[path];
-        let image = prepare_image(bytes, path, files).map_err(|error| match error {
-            ImageError::Invalid => (
-                format!("`{name}` is not a valid image"),
-                "open the original, and save it as PNG".into(),
-            ),
-            ImageError::Malformed(problem) => (
-                format!("`{name}` is not a valid SVG: {problem}"),
-                "correct it, or export the drawing again".into(),
-            ),
-            ImageError::Missing(photo) => (
-                format!("`{name}` refers to `{photo}`, which is not in the deck"),
-                "copy it into the deck's folder, or embed it in the SVG (in Inkscape: \
-                 Extensions > Images > Embed)"
-                    .into(),
-            ),
-            ImageError::NoSize => (
-                format!("`{name}` has no size, so browsers would cut it off"),
-                "add the size of the drawing to its `<svg>` tag, as in `viewBox=\"0 0 800 600\"`, \
-                 or export it as PNG"
-                    .into(),
-            ),
-            ImageError::TooLarge(limit) => (
-                format!("`{name}` links to more than {limit}"),
-                "export the drawing as PNG".into(),
-            ),
-        })?;
-
-        let mut warnings = image.collect_warnings(name);
-        if is_full_path(&path_in_deck(name)) {
-            let message = format!("this full path is read as `{path}` in the deck's folder");
-            warnings.push((
-                message,
-                "if that is the right image, write this shorter name",
-            ));
-        }
-
-        let data = BASE64_STANDARD.encode(&image.bytes);
-        Ok(Image {
-            data_url: format!("data:image/{};base64,{data}", image.media_subtype),
-            width: image.width,
-            height: image.height,
-            path: path.clone(),
-            is_photo: ["avif", "jpeg", "webp"].contains(&image.media_subtype),
-            warnings,
-        })
-    }
-
-    /// Returns its width and height in pixels.
-    pub fn size(&self) -> (usize, usize) {
-        (self.width, self.height)
-    }
-
-    /// Returns an `<img>` element with the alt text `description`.
-    pub(crate) fn to_img_tag(&self, description: &str) -> String {
-        let Image {
-            data_url,
-            width,
-            height,
-            ..
-        } = self;
-        let description = escape_html(description).replace('"', "&quot;");
-        format!(
-            "<img src=\"{data_url}\" alt=\"{description}\" width=\"{width}\" height=\"{height}\">"
-        )
-    }
-
-    /// Returns the CSS declarations that make the image an element's background, with its aspect
-    /// ratio.
-    pub(crate) fn to_css_background(&self) -> String {
-        let Image {
-            data_url,
-            width,
-            height,
-            ..
-        } = self;
-        format!("--ratio:{width}/{height};background-image:url({data_url})")
-    }
-}
 
 /// Returns the path for the name of an image, which authors may write as in a URL or as on Windows.
 pub fn path_in_deck(name: &str) -> String {
@@ -232,71 +125,4 @@ pub fn find_image_file<'f>(
 pub fn has_image_extension(path: &str) -> bool {
     let extension = path.rsplit('.').next().unwrap_or_default().to_lowercase();
     EXTENSIONS.contains(&extension.as_str())
-}
-
-/// The subtype of the media type of an SVG.
-const SVG_SUBTYPE: &str = "svg+xml";
-
-/// An image with its format and size.
-struct SizedImage {
-    /// The subtype of its media type.
-    media_subtype: &'static str,
-    /// The image itself.
-    bytes: Vec<u8>,
-    /// Its size in pixels.
-    width: usize,
-    height: usize,
-}
-
-impl SizedImage {
-    /// Returns the warnings about the image `name`, each with a hint.
-    fn collect_warnings(&self, name: &str) -> Vec<(String, &'static str)> {
-        let mut warnings = Vec::new();
-        let SizedImage { width, height, .. } = *self;
-        // The size of an SVG is only a scale, and says nothing about the size of its file.
-        if width.max(height) > PIXELS_MAX && self.media_subtype != SVG_SUBTYPE {
-            warnings.push((
-                format!("`{name}` is {width} × {height} pixels, more than any screen can show"),
-                "scale it down to a width of about 2000 pixels",
-            ));
-        } else if self.bytes.len() > BYTES_MAX {
-            let megabytes = self.bytes.len() / 1_000_000;
-            warnings.push((
-                format!("`{name}` is {megabytes} MB, so its slide will load slowly"),
-                match self.media_subtype {
-                    "jpeg" => "scale it down to a width of about 2000 pixels",
-                    _ => "save photos as JPEG, and scale them down to a width of about 2000 pixels",
-                },
-            ));
-        }
-        warnings
-    }
-}
-
-/// Turns a file into the image that is published, and detects its format and size. Every image of
-/// every output passes through here.
-fn prepare_image(
-    bytes: &[u8],
-    path: &str,
-    files: &BTreeMap<String, Vec<u8>>,
-) -> Result<SizedImage, ImageError> {
-    if imagesize::image_type(bytes).is_ok() {
-        let header = raster_image::detect_format_and_size(bytes).ok_or(ImageError::Invalid)?;
-        return Ok(SizedImage {
-            media_subtype: header.media_subtype,
-            bytes: strip_metadata(bytes).ok_or(ImageError::Invalid)?,
-            width: header.width,
-            height: header.height,
-        });
-    }
-
-    let text = std::str::from_utf8(bytes).map_err(|_| ImageError::Invalid)?;
-    let drawing = svg_image::load_svg_embedding_images(text, path, files)?;
-    let (width, height) = drawing.size;
-    Ok(SizedImage {
-        media_subtype: SVG_SUBTYPE,
-        bytes: drawing.text.into_bytes(),
-        width: width.ceil() as usize,
-        height: height.ceil() as usize,
-    })
 }

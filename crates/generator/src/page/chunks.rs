@@ -1,8 +1,11 @@
 //! Stores the contents of an output file in chunks, so that thousands of pages can share one copy
-//! of their scripts and styles.
+//! of their scripts, styles and images.
 
+use crate::page::large_images::LargeImages;
+use deck::image::{Image, ImageSet};
 use std::borrow::Cow;
 use std::io::{self, Write};
+use std::sync::Arc;
 use tera::Value;
 
 /// The minimum length of a shared chunk, in bytes. Shorter strings are copied.
@@ -15,6 +18,8 @@ const PAGE_BYTES_MAX: usize = 512 << 20;
 #[derive(Clone, Debug, Default)]
 pub struct Contents {
     chunks: Vec<Chunk>,
+    /// The images for which the chunks have placeholders.
+    images: Option<Box<LargeImages>>,
 }
 
 #[derive(Clone, Debug)]
@@ -22,6 +27,8 @@ enum Chunk {
     Owned(Vec<u8>),
     /// A string that other files contain, too. Clones of a `Value` share its allocation.
     Shared(Value),
+    /// The file of a large image.
+    Image(Arc<Image>),
 }
 
 impl Chunk {
@@ -29,16 +36,28 @@ impl Chunk {
         match self {
             Chunk::Owned(bytes) => bytes,
             Chunk::Shared(text) => as_str_or_empty(text).as_bytes(),
+            Chunk::Image(image) => image.bytes(),
         }
     }
 
     /// Returns the chunk as a string. Only for pages: other files may be binary.
     fn as_str(&self) -> &str {
         match self {
-            Chunk::Owned(bytes) => str::from_utf8(bytes).expect("templates and words are text"),
             Chunk::Shared(text) => as_str_or_empty(text),
+            _ => str::from_utf8(self.as_bytes()).expect("templates and words are text"),
         }
     }
+}
+
+impl PartialEq for Chunk {
+    fn eq(&self, other: &Chunk) -> bool {
+        are_equal(self.as_bytes(), other.as_bytes())
+    }
+}
+
+/// Long chunks that are equal are usually the same memory, which then need not be read.
+fn are_equal(these: &[u8], those: &[u8]) -> bool {
+    std::ptr::eq(these, those) || these == those
 }
 
 /// Returns the string in a value, or `""` if it holds another type.
@@ -47,8 +66,18 @@ pub(crate) fn as_str_or_empty(value: &Value) -> &str {
 }
 
 impl Contents {
-    /// Returns the contents as bytes, which are copied only if there are several chunks.
+    /// Returns the contents as bytes. The first file that shows a photo may have to scale it down.
     pub fn bytes(&self) -> Cow<'_, [u8]> {
+        match &self.images {
+            Some(images) => {
+                let page: String = self.chunks().collect();
+                images.insert_into(&page).into_bytes().into()
+            }
+            None => self.join_chunks(),
+        }
+    }
+
+    fn join_chunks(&self) -> Cow<'_, [u8]> {
         match self.chunks.as_slice() {
             [chunk] => chunk.as_bytes().into(),
             chunks => {
@@ -61,6 +90,34 @@ impl Contents {
     /// Returns the contents as a string, with invalid UTF-8 replaced.
     pub fn text(&self) -> String {
         String::from_utf8_lossy(&self.bytes()).into_owned()
+    }
+
+    /// Returns a page as a string that needs no other file, even if it is published with links.
+    #[doc(hidden)]
+    pub fn standalone_text(&self) -> String {
+        let mut page = self.clone();
+        page.set_link_prefix(None);
+        page.text()
+    }
+
+    /// Returns the large images that a page shows.
+    #[doc(hidden)]
+    pub fn large_images(&self) -> impl Iterator<Item = &Arc<Image>> {
+        self.images.iter().flat_map(|images| images.images())
+    }
+
+    /// Finds the images for the placeholders in a page. It then embeds them.
+    pub(super) fn attach_images(&mut self, all: &ImageSet) {
+        if all.has_large_images() {
+            self.images = LargeImages::find(self.chunks(), all).map(Box::new);
+        }
+    }
+
+    /// Makes a page link to its large images, with this path to the folder of the deck.
+    pub(crate) fn set_link_prefix(&mut self, prefix: Option<&'static str>) {
+        if let Some(images) = &mut self.images {
+            images.link_prefix = prefix;
+        }
     }
 
     /// Returns the chunks of a page, in order.
@@ -110,6 +167,17 @@ impl From<Vec<u8>> for Contents {
     fn from(bytes: Vec<u8>) -> Contents {
         Contents {
             chunks: vec![Chunk::Owned(bytes)],
+            images: None,
+        }
+    }
+}
+
+#[doc(hidden)]
+impl From<Arc<Image>> for Contents {
+    fn from(image: Arc<Image>) -> Contents {
+        Contents {
+            chunks: vec![Chunk::Image(image)],
+            images: None,
         }
     }
 }
@@ -117,9 +185,10 @@ impl From<Vec<u8>> for Contents {
 impl PartialEq for Contents {
     /// Equal pages are usually split into the same chunks, which then need not be concatenated.
     fn eq(&self, other: &Contents) -> bool {
-        let [these, those] =
-            [self, other].map(|contents| contents.chunks.iter().map(Chunk::as_bytes));
-        these.eq(those) || self.bytes() == other.bytes()
+        if self.images != other.images {
+            return self.bytes() == other.bytes();
+        }
+        self.chunks == other.chunks || self.join_chunks() == other.join_chunks()
     }
 }
 
@@ -150,6 +219,7 @@ impl<'v> ChunkWriter<'v> {
         self.chunks.push(Chunk::Owned(self.buffer.clone()));
         Contents {
             chunks: self.chunks,
+            images: None,
         }
     }
 }
@@ -164,7 +234,7 @@ impl Write for ChunkWriter<'_> {
                  or split the deck"
             )));
         }
-        let is_same = |value: &&&Value| as_str_or_empty(value).as_bytes() == bytes;
+        let is_same = |value: &&&Value| are_equal(as_str_or_empty(value).as_bytes(), bytes);
         if bytes.len() >= SHARED_BYTES_MIN
             && let Some(&value) = self.shared.iter().find(is_same)
         {

@@ -5,17 +5,16 @@
 //! text of each script and style. The contents of the built-in templates are known. With custom
 //! templates, the page has to be parsed to find them.
 
+pub use crate::page::embed::csp_hash;
+
 use crate::page::chunks::{Contents, as_str_or_empty};
 use crate::page::hosts;
-use base64::Engine;
-use base64::prelude::BASE64_STANDARD;
 use html5ever::tendril::StrTendril;
 use html5ever::tokenizer::states::RawKind;
 use html5ever::tokenizer::{
     BufferQueue, Tag, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer, TokenizerOpts,
 };
 use memchr::memmem::Finder;
-use sha2::{Digest, Sha256};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::sync::{LazyLock, Mutex, PoisonError};
@@ -89,16 +88,6 @@ fn build_csp<'c>(pages: impl Iterator<Item = &'c PageResources> + Clone) -> Stri
         "default-src 'none'; script-src {scripts}; style-src {styles}; img-src data:; \
          font-src data:; base-uri 'none'; form-action 'none'"
     )
-}
-
-/// Returns the CSP hash source that allows an inline script or style with this content.
-pub fn csp_hash(content: &str) -> String {
-    // A browser turns every line ending into a line feed before it computes the hash.
-    let digest = match memchr::memchr(b'\r', content.as_bytes()) {
-        Some(_) => Sha256::digest(content.replace("\r\n", "\n").replace('\r', "\n")),
-        None => Sha256::digest(content),
-    };
-    format!("'sha256-{}'", BASE64_STANDARD.encode(digest))
 }
 
 /// The capacity of a [`HashCache`].

@@ -1,7 +1,11 @@
-//! Turns values into JSON that is safe inside a `<script>` element.
+//! Prepares what a page embeds: JSON that is safe inside a `<script>` element, and the hashes by
+//! which its policy allows scripts and styles.
 
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
 use serde::Serialize;
 use serde_json::ser::{Formatter, Serializer};
+use sha2::{Digest, Sha256};
 use std::io::{Result, Write};
 
 /// Serializes a value with every `<` escaped, so that no `</script>` in a string closes the element
@@ -28,6 +32,16 @@ impl Formatter for ScriptSafe {
         }
         Ok(())
     }
+}
+
+/// Returns the CSP hash source that allows an inline script or style with this content.
+pub fn csp_hash(content: &str) -> String {
+    // A browser turns every line ending into a line feed before it computes the hash.
+    let digest = match memchr::memchr(b'\r', content.as_bytes()) {
+        Some(_) => Sha256::digest(content.replace("\r\n", "\n").replace('\r', "\n")),
+        None => Sha256::digest(content),
+    };
+    format!("'sha256-{}'", BASE64_STANDARD.encode(digest))
 }
 
 #[cfg(test)]

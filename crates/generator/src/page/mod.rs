@@ -7,6 +7,7 @@ pub mod csp;
 pub mod documents;
 pub mod embed;
 mod hosts;
+mod large_images;
 pub mod player;
 pub(crate) mod renderer;
 pub mod slide;

@@ -8,7 +8,7 @@ use crate::page::course::series::{
 };
 use crate::page::csp::POLICY_PLACEHOLDER;
 use crate::page::player::wire::scene::SceneMode;
-use crate::page::slide::baked::Bakings;
+use crate::page::slide::baked::{BakedSlides, Baking};
 use crate::page::slide::text_box::TextBox;
 use crate::page::slide::{order, slide_keys};
 use crate::page::templates::Templates;
@@ -17,7 +17,7 @@ use draw::storyboard::Storyboards;
 use draw::style::look::RoleLooks;
 use scene::Scene;
 use std::collections::BTreeMap;
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use tera::Value;
 
 /// Renders the pages of one deck.
@@ -37,7 +37,10 @@ pub(crate) struct PageRenderer<'a> {
     pub(crate) slide_keys: Vec<String>,
     /// The print version of each slide's scene, drawn on first use.
     pub(crate) print_cache: Vec<OnceLock<PrintedScene>>,
-    pub(crate) bakings: Bakings,
+    /// The film of each slide, baked on first use.
+    pub(crate) bakings: Vec<OnceLock<Arc<Baking>>>,
+    /// Those of earlier builds, if the deck is being edited.
+    pub(crate) earlier_bakings: Option<&'a dyn BakedSlides>,
     /// The box for the text of each slide with a picture, measured on first use.
     pub(crate) text_boxes: OnceLock<Vec<Option<TextBox>>>,
     /// The CSS of the slides so far. Many slides have the same.
@@ -121,6 +124,7 @@ impl<'a> PageRenderer<'a> {
             slide_keys: slide_keys::list_slide_keys(&deck.slides),
             print_cache: deck.slides.iter().map(|_| OnceLock::new()).collect(),
             bakings: deck.slides.iter().map(|_| OnceLock::new()).collect(),
+            earlier_bakings: None,
             text_boxes: OnceLock::new(),
             css_cache: Mutex::default(),
             scene_mode: SceneMode::Playing,

@@ -33,7 +33,7 @@ pub fn render_scene_animation(
     }
 
     let templates = Templates::new(&files, &deck.settings.theme, &content.words, diagnostics)
-        .with_looks(&content.looks);
+        .for_deck(&content.looks, &content.images);
     let svg = picture::render_animated_svg(deck, scene, run, &content.looks, &templates);
     (!has_errors(diagnostics)).then_some(svg)
 }

@@ -7,6 +7,7 @@ use crate::site::parse::{DeckParser, ParsedContent};
 use crate::site::read::DeckReader;
 use crate::site::read::templates::merge_with_built_in_templates;
 use deck::Deck;
+use deck::image::ImageSet;
 use diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
 use draw::style::look::RoleLooks;
 use scene::Scene;
@@ -31,6 +32,8 @@ pub struct Content {
     pub looks: RoleLooks,
     /// The built-in texts of its pages.
     pub words: Arc<Words>,
+    /// The images in its texts.
+    pub images: ImageSet,
     /// The scenes.
     pub scenes: Vec<Scene>,
     /// The results of searches.
@@ -74,6 +77,7 @@ fn run_scenes(
         deck: parsed.deck,
         looks: parsed.looks,
         words: parsed.words,
+        images: parsed.images,
         scenes,
         verdicts: checked.verification.verdicts,
         scene_results: checked.verification.findings,

@@ -67,7 +67,7 @@ pub fn render_exam(
         .collect();
 
     let templates = Templates::new(&files, &deck.settings.theme, &content.words, diagnostics)
-        .with_looks(&content.looks);
+        .for_deck(&content.looks, &content.images);
     let pages = slideshow.renderer(&templates, None, Vec::new());
     let pages = pages.render_exam(&tasks, &sheets, exam.seed, diagnostics)?;
     let address = &deck.settings.address;

@@ -11,12 +11,20 @@ use verify::session::SearchEvent;
 pub const TRANSLATIONS_DIR: &str = "translations/";
 
 /// The contents of a folder: files by their relative path, with `/` between folders.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, Eq)]
 pub struct Folder {
     /// The name of the folder in messages.
     pub name: String,
     /// The contents of its files.
     pub files: BTreeMap<String, Vec<u8>>,
+}
+
+impl PartialEq for Folder {
+    /// Most edits change the length of a file, and then no image has to be read.
+    fn eq(&self, other: &Folder) -> bool {
+        let [these, those] = [self, other].map(|folder| folder.files.values().map(Vec::len));
+        these.eq(those) && self.name == other.name && self.files == other.files
+    }
 }
 
 /// The entry of a [`Folder`] that has the real path of its table of slides, if the author has named

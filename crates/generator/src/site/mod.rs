@@ -75,7 +75,7 @@ pub fn build(
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
-    let bake_cache = &mut BakeCache::default();
+    let bake_cache = None;
     build_with_cache(reader, decks, bake_cache, on_progress, diagnostics)
 }
 
@@ -89,13 +89,15 @@ pub fn rebuild(
 ) -> Option<Site> {
     bake_cache.set_inputs(inputs);
     let (reader, decks) = (DeckReader::new(inputs), None);
-    build_with_cache(&reader, decks, bake_cache, on_progress, diagnostics)
+    let site = build_with_cache(&reader, decks, Some(bake_cache), on_progress, diagnostics)?;
+    bake_cache.forget_unused();
+    Some(site)
 }
 
 fn build_with_cache(
     reader: &DeckReader<'_>,
     decks: Option<&[SiteDeck]>,
-    bake_cache: &mut BakeCache,
+    bake_cache: Option<&BakeCache>,
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
@@ -124,8 +126,8 @@ fn build_with_cache(
             .deck
             .as_ref()
             .map_or(DEFAULT_THEME, |deck| &deck.settings.theme);
-        let templates =
-            Templates::new(&files, theme, &content.words, diagnostics).with_looks(&content.looks);
+        let templates = Templates::new(&files, theme, &content.words, diagnostics)
+            .for_deck(&content.looks, &content.images);
         if has_errors(diagnostics) {
             return None;
         }

@@ -4,10 +4,12 @@ use crate::page::chunks::Contents;
 use crate::page::context::Card;
 use crate::page::slide::baked::SimulatedScene;
 use crate::page::slide::steps::count_text_steps;
+use deck::image::Image;
 use deck::slides::Slide;
 use scene::Scene;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 /// A finished deck.
 #[derive(Debug, Default)]
@@ -16,7 +18,7 @@ pub struct Site {
     pub title: String,
     /// Its card on the front page.
     pub card: Card,
-    /// The files, by name.
+    /// The files, by path: pages, and the large images of all languages in `images/`.
     pub files: BTreeMap<String, Contents>,
     /// The new contents of `.checks`, to pass to the next build.
     pub checks: String,
@@ -51,6 +53,9 @@ pub struct Site {
     /// The number of slides that play, if the deck asks for baking.
     #[doc(hidden)]
     pub n_slides_to_bake: Option<usize>,
+    /// All images in its texts.
+    #[doc(hidden)]
+    pub images: Vec<Arc<Image>>,
     /// The same deck in other languages, by language tag. The tag is also the name of its folder.
     pub translations: BTreeMap<String, Site>,
 }

@@ -9,6 +9,7 @@ use crate::page::player::wire::scene::SceneMode;
 use crate::page::slide::slide_keys::list_slide_keys;
 use crate::page::templates::Templates;
 use crate::page::templates::built_in::TemplateFiles;
+use crate::site::bake_cache::BakeCache;
 use crate::site::content::Content;
 use crate::site::inputs::{Inputs, Progress};
 use crate::site::parse::DeckParser;
@@ -49,7 +50,7 @@ pub struct PreviewCache {
 
 /// A deck without errors, in one language.
 struct PreviewDeck {
-    inputs: Inputs,
+    inputs: Arc<Inputs>,
     translation: Option<Translation>,
     /// The language of the original, even if this is a translation.
     deck_language: String,
@@ -63,9 +64,11 @@ impl PreviewCache {
     /// the deck has errors.
     pub fn render_slides(
         &mut self,
-        inputs: &Inputs,
+        inputs: &Arc<Inputs>,
         paths: &[String],
+        bake_cache: &mut BakeCache,
     ) -> BTreeMap<String, PreviewPage> {
+        bake_cache.set_inputs(inputs);
         let language = paths.first().and_then(|path| language_of_page(path));
         self.deck = match self.deck.take() {
             Some(parsed) if parsed.differs_only_in_slides(inputs, language) => {
@@ -77,7 +80,7 @@ impl PreviewCache {
         let slides = self
             .deck
             .as_mut()
-            .and_then(|parsed| parsed.render_slides(paths, SceneMode::Playing));
+            .and_then(|parsed| parsed.render_slides(paths, SceneMode::Playing, bake_cache));
         slides.unwrap_or_default()
     }
 
@@ -90,16 +93,17 @@ impl PreviewCache {
 
 /// Renders the slide at `path` for an author who records a story on it. Returns `None` if there is
 /// no such slide, or if the deck has errors.
-pub fn render_slide_for_story_recording(inputs: &Inputs, path: &str) -> Option<Contents> {
+pub fn render_slide_for_story_recording(inputs: &Arc<Inputs>, path: &str) -> Option<Contents> {
     let mut parsed = PreviewDeck::parse(inputs, language_of_page(path))?;
-    let mut slides = parsed.render_slides(&[path.to_string()], SceneMode::Recording)?;
+    let (paths, bake_cache) = ([path.to_string()], BakeCache::default());
+    let mut slides = parsed.render_slides(&paths, SceneMode::Recording, &bake_cache)?;
     let page = slides.remove(path)?;
     Some(page.simulated.unwrap_or(page.contents))
 }
 
 impl PreviewDeck {
     /// Parses a whole deck, translated into `language` if given. Returns `None` if it has errors.
-    fn parse(inputs: &Inputs, language: Option<&str>) -> Option<PreviewDeck> {
+    fn parse(inputs: &Arc<Inputs>, language: Option<&str>) -> Option<PreviewDeck> {
         let reader = DeckReader::new(inputs);
         let mut diagnostics = Diagnostics::new();
         let translation = match language {
@@ -119,10 +123,10 @@ impl PreviewDeck {
             &mut diagnostics,
         );
         let templates = Templates::new(&files, &settings.theme, &content.words, &mut diagnostics)
-            .with_looks(&content.looks);
+            .for_deck(&content.looks, &content.images);
 
         (!has_errors(&diagnostics)).then(|| PreviewDeck {
-            inputs: inputs.clone(),
+            inputs: Arc::clone(inputs),
             translation,
             deck_language: settings.language,
             files,
@@ -137,7 +141,7 @@ impl PreviewDeck {
     }
 
     /// Replaces the slides with those of `inputs`. Returns `None` if they have errors.
-    fn reparse_slides(mut self, inputs: &Inputs) -> Option<PreviewDeck> {
+    fn reparse_slides(mut self, inputs: &Arc<Inputs>) -> Option<PreviewDeck> {
         let reader = DeckReader::new(inputs);
         let mut diagnostics = Diagnostics::new();
         // A translation records every lookup, so reusing ours would make it grow with every change.
@@ -148,10 +152,12 @@ impl PreviewDeck {
         let deck = DeckParser::new(sources).reparse_slides(
             &self.content.scenes,
             &self.content.looks,
+            &self.content.images,
             &mut diagnostics,
         );
 
         self.content.deck = deck;
+        self.inputs = Arc::clone(inputs);
         (!has_errors(&diagnostics)).then_some(self)
     }
 
@@ -159,6 +165,7 @@ impl PreviewDeck {
         &mut self,
         paths: &[String],
         mode: SceneMode,
+        bake_cache: &BakeCache,
     ) -> Option<BTreeMap<String, PreviewPage>> {
         let slideshow = Slideshow::new(&mut self.content)?;
         let deck = slideshow.deck;
@@ -166,9 +173,11 @@ impl PreviewDeck {
         let languages =
             other_language_links(&self.inputs, translation, &self.deck_language, &self.files);
         let series = self.inputs.series.as_ref();
-        let pages = slideshow
+        let bake_cache = bake_cache.for_content(slideshow.content);
+        let mut pages = slideshow
             .renderer(&self.templates, series, languages)
             .with_scene_mode(mode);
+        pages.earlier_bakings = Some(&bake_cache);
 
         let mut rendered = BTreeMap::new();
         for path in paths {

@@ -37,7 +37,7 @@ pub(super) struct RenderTarget<'a> {
 pub(super) fn render_site(
     slideshow: &Slideshow<'_>,
     target: &RenderTarget<'_>,
-    bake_cache: &mut BakeCache,
+    bake_cache: Option<&BakeCache>,
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
@@ -62,8 +62,9 @@ pub(super) fn render_site(
         None
     };
 
+    let bake_cache = bake_cache.map(|cache| cache.for_content(content));
     let mut pages = create_renderer(slideshow, target);
-    bake_cache.share_with(&mut pages, target.edition);
+    pages.earlier_bakings = bake_cache.as_ref().map(|cache| cache as _);
     let rendered = render_all_pages(&pages, options, on_progress, diagnostics)?;
     let mut site = Site {
         title: deck.settings.title.clone(),
@@ -79,8 +80,10 @@ pub(super) fn render_site(
         n_partly_checked_claims: (content.claims.iter())
             .filter(|claim| claim.outcome.is_partial())
             .count(),
+        images: content.images.to_vec(),
         ..Site::default()
     };
+    link_large_images(&mut site, &pages.deck_context.read, target.edition);
     if !options.notes && deck.slides.iter().any(|slide| !slide.notes.text.is_empty()) {
         site.private_presenter_page = Some(pages.render_presenter_page(true, diagnostics)?.html);
     }
@@ -95,6 +98,18 @@ pub(super) fn render_site(
         }
     }
     (!has_errors(diagnostics)).then_some(site)
+}
+
+/// Gives the large images of the pages that show all slides a file each, which these pages share.
+fn link_large_images(site: &mut Site, reading_page: &str, edition: Edition<'_>) {
+    let prefix = edition.translation().map_or("", |_| "../");
+    for name in ["overview.html", "print.html", reading_page] {
+        let page = site.files.get_mut(name).expect("every deck has it");
+        page.set_link_prefix(Some(prefix));
+        for image in Vec::from_iter(page.large_images().cloned()) {
+            site.files.insert(image.file_path(), image.into());
+        }
+    }
 }
 
 fn create_renderer<'a>(

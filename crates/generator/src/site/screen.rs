@@ -43,7 +43,7 @@ pub fn render_screen_page(
     }
 
     let templates = Templates::new(&files, &deck.settings.theme, &content.words, diagnostics)
-        .with_looks(&content.looks);
+        .for_deck(&content.looks, &content.images);
     let pages = slideshow.renderer(&templates, None, Vec::new());
     let page = pages.render_screen_page(selection.scene, selection.notes, diagnostics)?;
     let page = links::make_links_absolute_or_disable(&page.html.text(), &deck.settings.address);

@@ -10,6 +10,7 @@ use crate::site::output::Site;
 use crate::site::read::DeckReader;
 use crate::site::read::files::{translation_languages, warn_about_ignored_translations};
 use crate::site::read::templates::merge_with_built_in_templates;
+use deck::image::IMAGES_FOLDER;
 use diagnostic::{Diagnostics, Severity, Source, has_errors};
 use std::ops::ControlFlow;
 use table::translation::Translation;
@@ -73,7 +74,10 @@ pub(super) fn in_each_language(
             diagnostic.severity == Severity::Error
                 || diagnostic.place.source.path.starts_with(&folder)
         }));
-        site.translations.insert(language.to_string(), translated?);
+        let mut translated = translated?;
+        let is_image = |path: &String, _: &mut _| path.starts_with(IMAGES_FOLDER);
+        site.files.extend(translated.files.extract_if(.., is_image));
+        site.translations.insert(language.to_string(), translated);
     }
     Some(site)
 }

@@ -190,7 +190,7 @@ impl History {
         self.overwrites.retain(|save| save.is_missing_from(new));
         for (name, before) in &old.files {
             let after = new.files.get(name).map_or(&[][..], Vec::as_slice);
-            if before == after || has_image_extension(name) {
+            if has_image_extension(name) || before == after {
                 continue;
             }
             let edits = self.list_edits_of_file(name);

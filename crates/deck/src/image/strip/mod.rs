@@ -11,6 +11,8 @@ mod svg_styles;
 #[cfg(test)]
 mod tests;
 
+pub(super) use raster::find_orientation;
+
 use base64::Engine;
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use base64::prelude::BASE64_STANDARD;

@@ -6,6 +6,8 @@ use super::{read_big_endian, read_little_endian};
 
 const EXIF_PREFIX: &[u8] = b"Exif\0\0";
 const ORIENTATION_TAG: usize = 0x112;
+/// The Exif data of a stripped file, up to the value of its only entry, which is the orientation.
+const BEFORE_ORIENTATION: &[u8] = b"MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0";
 
 /// The chunks of a PNG that hold pixels, colours or animation.
 const PNG_CHUNKS: [&[u8]; 17] = [
@@ -36,8 +38,14 @@ fn keep_orientation(exif: &[u8]) -> Option<Vec<u8>> {
     let entry = entries.find(|entry| read(entry, 0, 2) == Some(ORIENTATION_TAG))?;
     let orientation = read(entry, 8, 2).filter(|value| (2..=8).contains(value))?;
 
-    let before_value = b"MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0";
-    Some([&before_value[..], &[orientation as u8], &[0; 6]].concat())
+    Some([BEFORE_ORIENTATION, &[orientation as u8], &[0; 6]].concat())
+}
+
+/// Returns the Exif orientation of a stripped file, or 1 if it has none.
+pub(crate) fn find_orientation(stripped: &[u8]) -> u8 {
+    let start = memchr::memmem::find(stripped, BEFORE_ORIENTATION);
+    let value = start.and_then(|start| stripped.get(start + BEFORE_ORIENTATION.len()));
+    value.copied().unwrap_or(1)
 }
 
 /// Also drops what follows the end marker, such as the video of a motion photo.

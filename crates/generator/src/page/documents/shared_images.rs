@@ -5,6 +5,7 @@
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use deck::image::PLACEHOLDER_PREFIX;
 use memchr::memmem;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use rustc_hash::FxHashMap;
@@ -31,7 +32,8 @@ pub(crate) struct SharedImages {
 }
 
 impl SharedImages {
-    /// Moves the images that occur more than once in `texts`. Returns the CSS that shows them.
+    /// Moves the images that occur more than once in `texts`, except for large ones, which have a
+    /// file. Returns the CSS that shows them.
     pub fn extract_repeated(texts: Vec<&mut String>) -> String {
         let mut images = SharedImages::default();
         let mut counts = FxHashMap::default();
@@ -39,7 +41,7 @@ impl SharedImages {
             for url in find_image_urls(text).map(|range| &text[range]) {
                 let count: &mut usize = counts.entry(url).or_default();
                 *count += 1;
-                if *count == 2 {
+                if *count == 2 && !url.starts_with(PLACEHOLDER_PREFIX) {
                     images.add(url);
                 }
             }

@@ -13,6 +13,7 @@ use crate::page::documents::links;
 use crate::page::templates::built_in::TemplateFiles;
 use crate::page::templates::scripts::Scripts;
 use crate::page::templates::styles::Styles;
+use deck::image::ImageSet;
 use diagnostic::{Diagnostic, Diagnostics, Source, Span, truncate_for_message};
 use draw::style::look::RoleLooks;
 use serde::Serialize;
@@ -41,6 +42,7 @@ pub(crate) struct Templates {
     /// The scripts.
     pub scripts: Scripts,
     hash_cache: HashCache,
+    images: ImageSet,
     /// The built-in texts of pages.
     pub words: Arc<Words>,
 }
@@ -140,12 +142,14 @@ impl Templates {
             styles: Styles::new(files, &self::theme_file_path(theme)),
             scripts,
             hash_cache: HashCache::default(),
+            images: ImageSet::default(),
             words: words.clone(),
         }
     }
 
-    /// Gives the pages the colours that a deck has chosen for its roles.
-    pub fn with_looks(mut self, looks: &RoleLooks) -> Templates {
+    /// Gives the pages the colours that a deck has chosen for its roles, and its images.
+    pub fn for_deck(mut self, looks: &RoleLooks, images: &ImageSet) -> Templates {
+        self.images = images.clone();
         self.styles.set_own_colours(&looks.own_colours_css(":root"));
         self
     }
@@ -264,11 +268,12 @@ impl Templates {
             diagnostics.push(tera_error_to_diagnostic(&error, &self.files, template));
             return None;
         }
-        let html = writer.into_contents();
+        let mut html = writer.into_contents();
 
         self.warn_if_csp_missing(template, &html, diagnostics);
         let resources = self.collect_csp_resources(&html, context);
         self.warn_about_external_urls(template, &resources.external_urls, diagnostics);
+        html.attach_images(&self.images);
         Some(PageWithoutPolicy { html, resources })
     }
 }

@@ -32,6 +32,7 @@ use crate::site::read::DeckSources;
 use crate::site::read::files::load_optional_file;
 use deck::caption::{CaptionContext, CaptionRoles};
 use deck::formula::macros::Macros;
+use deck::image::ImageSet;
 use deck::settings::{RoleSettings, ValueSetting};
 use deck::slides::parse_slides;
 use deck::slides::slide_scenes::SceneNames;
@@ -67,6 +68,8 @@ pub(super) struct ParsedContent {
     pub value_settings: Vec<ValueSetting>,
     /// The built-in texts in the language of the pages.
     pub words: Arc<Words>,
+    /// The images in all texts.
+    pub images: ImageSet,
 }
 
 /// Parses a deck in one language. If `deck.toml` is invalid, it works with default settings, so
@@ -78,6 +81,7 @@ pub(super) struct DeckParser<'a> {
     value_names: ValueNames,
     /// The deck's own commands for formulas.
     macros: Macros,
+    images: ImageSet,
     /// False once an error may have left out a protocol, a scene or a role.
     is_complete: bool,
 }
@@ -94,6 +98,7 @@ impl<'a> DeckParser<'a> {
             sources,
             value_settings,
             macros,
+            images: ImageSet::default(),
             is_complete: true,
         }
     }
@@ -129,17 +134,20 @@ impl<'a> DeckParser<'a> {
             looks,
             value_settings: self.value_settings,
             words: self.sources.words,
+            images: self.images,
         }
     }
 
-    /// Parses only the slides, with the `scenes` and `looks` of an earlier build. That build must
-    /// have had no errors, and only the table may have changed since.
+    /// Parses only the slides, with the `scenes`, `looks` and `images` of an earlier build. That
+    /// build must have had no errors, and only the table may have changed since.
     pub fn reparse_slides(
-        self,
+        mut self,
         scenes: &[Scene],
         looks: &RoleLooks,
+        images: &ImageSet,
         diagnostics: &mut Diagnostics,
     ) -> Option<Deck> {
+        self.images = images.clone();
         let scenes: Vec<&ParsedScene> = scenes.iter().map(|scene| &*scene.parsed).collect();
         let roles = self.caption_roles(looks);
         self.slides(&scenes, &self.caption_context(&roles), diagnostics)
@@ -238,6 +246,7 @@ impl<'a> DeckParser<'a> {
             language: &self.sources.language,
             macros: &self.macros,
             files: &self.sources.inputs.content.files,
+            images: &self.images,
             translation: self.sources.translation,
             reveal: Default::default(),
         }

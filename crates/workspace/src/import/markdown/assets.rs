@@ -62,6 +62,7 @@ impl<'a> Assets<'a> {
             language: "en",
             macros: &self.macros,
             files: &self.images,
+            images: &Default::default(),
             translation: None,
             reveal: Default::default(),
         };

@@ -1,0 +1,97 @@
+//! Scales down the photos of a built deck before its files are written, and warns about the files
+//! that are still too large.
+
+use crate::cli::arguments::Options;
+use crate::cli::fs::disk;
+use crate::cli::fs::manifest::read_deck_manifest;
+use crate::cli::terminal::paths::ShownPath;
+use crate::cli::terminal::print::{print_note, print_warning};
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use deck::image::Image;
+use generator::site::Site;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::num::NonZero;
+use std::path::Path;
+use std::thread;
+
+/// The most photos that are scaled at once. Each needs about 150 MB of memory.
+const THREADS_MAX: usize = 4;
+/// The size of a file above which Cloudflare Pages, GitHub's uploads and most mail servers refuse.
+const FILE_BYTES_MAX: usize = 25 << 20;
+/// How many images a warning names.
+const NAMED_IMAGES_MAX: usize = 3;
+
+/// Scales down the photos that the files of a site show, and says so. The files would do that by
+/// themselves, but silently, one at a time, and even if the output folder has the result.
+pub fn scale_down_photos(options: &Options, site: &Site) {
+    let files = site.all_files();
+    let images = files.values().flat_map(|file| file.large_images());
+    let photos = images.filter(|image| image.awaits_scaling());
+    let photos: BTreeMap<&str, &Image> = photos.map(|it| (it.path.as_str(), &**it)).collect();
+    if photos.is_empty() {
+        return;
+    }
+
+    let manifest = read_deck_manifest(&options.out);
+    let mut new_photos = Vec::new();
+    for photo in photos.into_values() {
+        let path = photo.file_path();
+        match disk::read_non_symlink_file(&options.out.join(&path)) {
+            Ok(Some(bytes)) if manifest.has_file_with_contents(&path, &bytes) => {
+                photo.reuse_scaled_file(bytes);
+            }
+            _ => new_photos.push(photo),
+        }
+    }
+
+    let n_cores = thread::available_parallelism().map_or(1, NonZero::get);
+    for photos in new_photos.chunks(n_cores.min(THREADS_MAX)) {
+        thread::scope(|scope| {
+            for photo in photos {
+                let note = format!("scaling down a copy of `{}`", photo.path);
+                print_note(options, &note);
+                scope.spawn(|| photo.bytes());
+            }
+        });
+    }
+}
+
+/// Warns if a file that has been made from `site` is too large to publish.
+pub fn warn_if_too_large(options: &Options, site: &Site, path: &Path, file: &[u8]) {
+    if file.len() <= FILE_BYTES_MAX {
+        return;
+    }
+    let sites = [site].into_iter().chain(site.translations.values());
+    let mut images: Vec<&Image> = sites.flat_map(|it| &it.images).map(|it| &**it).collect();
+    images.sort_by_key(|image| (Reverse(image.bytes().len()), &image.path));
+    images.dedup_by_key(|image| &image.path);
+    // Any other file is compressed, and has the whole deck.
+    let is_page = path.extension().is_some_and(|it| it == "html");
+    let shown = (images.iter()).filter(|image| !is_page || is_embedded_in(image, file));
+
+    let describe = |it: &&Image| format!("`{}` ({})", it.path, format_size(it.bytes().len()));
+    let largest: Vec<String> = shown.take(NAMED_IMAGES_MAX).map(describe).collect();
+    let remedy = match largest.is_empty() {
+        true => "split the deck".to_string(),
+        false => format!("shrink its largest images: {}", largest.join(", ")),
+    };
+    let (path, size) = (path.shown(), format_size(file.len()));
+    let limit = FILE_BYTES_MAX >> 20;
+    let warning =
+        format!("`{path}` has {size}, but some hosts and mail servers take only {limit} MiB");
+    print_warning(options, &format!("{warning}; {remedy}"));
+}
+
+/// Looks for a sample from the middle of an image, where Base64 begins a group of three bytes.
+fn is_embedded_in(image: &Image, page: &[u8]) -> bool {
+    let groups = image.bytes().as_chunks::<3>().0;
+    let second_half = &groups[groups.len() / 2..];
+    let sample = second_half[..second_half.len().min(1_000)].as_flattened();
+    memchr::memmem::find(page, BASE64_STANDARD.encode(sample).as_bytes()).is_some()
+}
+
+fn format_size(n_bytes: usize) -> String {
+    format!("{:.1} MiB", n_bytes as f64 / f64::from(1 << 20))
+}

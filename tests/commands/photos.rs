@@ -1,0 +1,197 @@
+//! Tests which files a deck with large images gets, and how often a photo is scaled down.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+use support::command::{contains_bytes, run_synod, stdout_and_stderr};
+use support::deck::{build_or_panic, make_inputs, page_html};
+use support::files::read_files_recursively;
+use support::photos::{create_photo_deck, encode_photo, with_number, with_orientation};
+use support::watch_process::WatchProcess;
+
+/// A photo that is large enough for a file of its own.
+fn encode_small_photo() -> Vec<u8> {
+    encode_photo([640, 480], true, 90)
+}
+
+/// Runs a command that must succeed, and returns its standard error.
+fn run(folder: &Path, arguments: &[&str]) -> String {
+    let output = run_synod(folder, arguments);
+    let (_, errors) = stdout_and_stderr(&output);
+    assert!(output.status.success(), "{errors}");
+    errors
+}
+
+fn read_folder(folder: &Path) -> BTreeMap<String, Vec<u8>> {
+    let mut files = BTreeMap::new();
+    read_files_recursively(folder, "", &mut files);
+    files
+}
+
+fn list_images<T>(files: &BTreeMap<String, T>) -> Vec<&String> {
+    (files.keys().filter(|name| name.contains("images/"))).collect()
+}
+
+#[test]
+fn a_camera_photo_is_scaled_once_and_never_by_check() {
+    let photo = with_orientation(&encode_photo([3_280, 2_460], true, 90), 6);
+    let deck = create_photo_deck([photo.clone()]);
+    let (folder, dist) = (deck.path(), deck.path().join("dist"));
+    assert_eq!(run(folder, &["check"]), "");
+
+    let note = "note: scaling down a copy of `1.jpg`\n";
+    assert_eq!(run(folder, &["build", "--single"]), note);
+    let files = read_folder(&dist);
+    let [name] = list_images(&files)[..] else {
+        panic!("{:?}", files.keys());
+    };
+    let size = image::ImageReader::open(dist.join(name)).map(|it| it.into_dimensions().ok());
+    assert_eq!(size.ok().flatten(), Some((1_936, 2_582)));
+    assert!(contains_bytes(
+        &files["1.html"],
+        b"width=\"2460\" height=\"3280\">"
+    ));
+    assert!(read_folder(&folder.join("content"))["1.jpg"] == photo);
+
+    assert_eq!(run(folder, &["build"]) + &run(folder, &["zip"]), "");
+    assert!(read_folder(&dist) == files);
+
+    // A file that somebody has changed is not taken for our own result.
+    fs::write(dist.join(name), "edited").expect("it can be written");
+    assert!(run(folder, &["build"]).starts_with(note));
+    assert!(read_folder(&dist) == files);
+}
+
+#[test]
+fn pages_with_all_slides_share_a_file_and_the_others_need_none() {
+    let table =
+        "title\tsubtitle\thidden\nA\tB\t\nC\t![a](a.jpg)\t\nD\t![a](a.jpg)\t\nE\t![b](b.jpg)\t1";
+    let mut deck = make_inputs(table.as_bytes(), "");
+    deck.extras.single = true;
+    let photo = encode_small_photo();
+    deck.content.files.extend([
+        ("a.jpg".into(), photo.clone()),
+        ("b.jpg".into(), with_number(&photo, 1)),
+        (
+            "translations/de.tsv".into(),
+            "text\ttranslation\nA\tZ\n".into(),
+        ),
+    ]);
+    let site = build_or_panic(&deck);
+    let files = site.all_files();
+
+    // The photo on the hidden slide is not published.
+    let [image] = list_images(&files)[..] else {
+        panic!("{:?}", files.keys());
+    };
+    assert!(*files[image].bytes() == photo);
+    for (name, file) in files.iter().filter(|(name, _)| name.ends_with(".html")) {
+        let html = file.text();
+        let (prefix, page) = name
+            .strip_prefix("de/")
+            .map_or(("", &**name), |it| ("../", it));
+        let expected = match page {
+            "overview.html" | "print.html" | "read.html" => (2, 0),
+            "2.html" | "3.html" | "deck.html" => (0, 1),
+            _ => (0, 0),
+        };
+        let n_links = html.matches(&format!("src=\"{prefix}{image}\"")).count();
+        let n_copies = html.matches("data:image/jpeg;base64,").count();
+        assert_eq!((n_links, n_copies), expected, "{name}");
+        assert_eq!(html.contains("img-src data: 'self'"), n_links > 0, "{name}");
+        assert!(!html.contains("data:image/large"), "{name}");
+    }
+}
+
+#[test]
+fn a_turned_photo_has_its_upright_size_and_is_drawn_again_for_paper() {
+    let photo = encode_photo([40, 30], true, 80);
+    for (orientation, attributes) in [
+        (1, "width=\"40\" height=\"30\">"),
+        (3, "width=\"40\" height=\"30\" data-redraw>"),
+        (8, "width=\"30\" height=\"40\" data-redraw>"),
+    ] {
+        let mut deck = make_inputs(b"title\tsubtitle\nA\t![a](a.jpg)\n", "");
+        let file = with_orientation(&photo, orientation);
+        deck.content.files.insert("a.jpg".into(), file);
+        let page = page_html(&build_or_panic(&deck), "index.html");
+        assert!(page.contains(attributes), "{orientation}");
+    }
+}
+
+#[test]
+fn a_photo_that_was_copied_in_part_gets_a_warning() {
+    let photo = encode_photo([40, 30], true, 80);
+    let deck = create_photo_deck([photo[..photo.len() - 9].to_vec()]);
+    assert!(run(deck.path(), &["check"]).contains("`1.jpg` ends too early"));
+}
+
+#[test]
+fn the_file_of_a_removed_photo_does_not_stay_public() {
+    let photo = encode_small_photo();
+    let deck = create_photo_deck([with_number(&photo, 1)]);
+    let (folder, dist) = (deck.path(), deck.path().join("dist"));
+    let replace_photo =
+        |number| fs::write(folder.join("content/1.jpg"), with_number(&photo, number));
+    run(folder, &["build"]);
+    replace_photo(2).expect("it can be written");
+    run(folder, &["build"]);
+    let files = read_folder(&dist);
+    let [image] = list_images(&files)[..] else {
+        panic!("{:?}", files.keys());
+    };
+
+    fs::remove_file(dist.join(".synod")).expect("it is there");
+    replace_photo(3).expect("it can be written");
+    let (_, errors) = stdout_and_stderr(&run_synod(folder, &["build"]));
+    let name = image.trim_start_matches("images/");
+    assert!(
+        errors.contains("would stay public") && errors.contains(name),
+        "{errors}"
+    );
+}
+
+#[test]
+fn a_file_that_hosts_refuse_gets_a_warning_with_its_largest_images() {
+    // What follows the start of a scan is taken for pixels.
+    let photo = encode_small_photo();
+    let pad = |byte, n_bytes| [&photo[..photo.len() - 2], &vec![byte; n_bytes]].concat();
+    let deck = create_photo_deck([pad(1, 9 << 20), pad(2, 11 << 20)]);
+    let errors = run(deck.path(), &["build", "--single"]);
+    let warnings: Vec<&str> = errors.lines().filter(|it| it.contains("25 MiB")).collect();
+    let [warning] = warnings[..] else {
+        panic!("{errors}");
+    };
+    assert!(warning.contains("deck.html` has 27."), "{warning}");
+    assert!(
+        warning.ends_with("`2.jpg` (11.1 MiB), `1.jpg` (9.1 MiB)"),
+        "{warning}"
+    );
+}
+
+#[test]
+fn a_watched_deck_has_the_files_of_a_fresh_build_after_each_change() {
+    let photo = encode_small_photo();
+    let watched = WatchProcess::start(create_photo_deck([photo.clone()]), &[]);
+    let folder = watched.folder.path();
+    assert!(
+        watched
+            .fetch_page("/overview.html")
+            .contains("data:image/jpeg")
+    );
+
+    let table = watched.read_file("slides.tsv");
+    for (name, bytes) in [
+        ("slides.tsv", table.replace("A talk", "A show").into()),
+        ("1.jpg", with_number(&photo, 1)),
+    ] {
+        // The rebuild must notice this, although it has the same page as before.
+        fs::write(folder.join("dist/present.html"), "edited").expect("it can be written");
+        let n_builds = watched.count_builds();
+        fs::write(watched.content_path(name), bytes).expect("it can be written");
+        watched.wait_until("a rebuild", |it| it.count_builds() > n_builds);
+        run(folder, &["build", "--out", "fresh"]);
+        let [rebuilt, fresh] = ["dist", "fresh"].map(|name| read_folder(&folder.join(name)));
+        assert!(rebuilt == fresh, "{name}");
+    }
+}
