@@ -181,9 +181,9 @@ role server
             ("scenes.toml", "[scene.one]", "# A comment\n[scene.one]", 0),
             ("scenes.toml", "It asks.", "It calls.", 2),
             ("slides.tsv", "Brief.", &long_caption, 2),
-            ("scenes.toml", "server = 1", "server = 2", 4),
-            ("protocols/ping.protocol", "asks", "calls", 6),
-            ("translations/de.tsv", "Kunde", "Kundin", 6),
+            ("scenes.toml", "server = 1", "server = 2", 2),
+            ("protocols/ping.protocol", "asks", "calls", 4),
+            ("translations/de.tsv", "Kunde", "Kundin", 4),
         ] {
             let bytes = inputs.content.files.get_mut(file).expect("the deck has it");
             *bytes = String::from_utf8_lossy(bytes).replace(old, new).into();
