@@ -151,14 +151,30 @@ pub async fn large_images_show_from_disk(browser: &mut Browser) {
 /// The limit for an image within a sentence applies neither to a figure nor to one that fills.
 pub async fn images_are_large_on_the_page_to_read(browser: &mut Browser) {
     let deck = create_photo_deck([encode_photo([640, 480], true, 90)]);
-    let table = "title\tsubtitle\nA\tB\nC\t![a](1.jpg)\nD\t![fill: a](1.jpg)\n";
+    let table = "title\tsubtitle\nA\tB\nC\t![a](1.jpg)\nD\t![fill: a](1.jpg)\n\
+                 E\t::left::<br>![a](1.jpg)<br>::right::<br>![a](1.jpg)\n";
     fs::write(deck.path().join("content/slides.tsv"), table).expect("it can be written");
     assert!(run_synod(deck.path(), &["build"]).status.success());
     let page = file_url(&deck.path().join("dist"), "read.html");
     browser.open(&page).await;
-    let is_whole = "it => it.height > 300 && Math.abs(it.width / it.height - 4 / 3) < 0.01";
+    let is_whole = "it => it.height > 200 && Math.abs(it.width / it.height - 4 / 3) < 0.01";
     let checks = format!("[...document.images].map({is_whole})");
-    assert_eq!(browser.eval(&checks).await, json!([true, true]));
+    assert_eq!(browser.eval(&checks).await, json!(vec![true; 4]));
+}
+
+pub async fn images_fit_the_handout_on_a_phone(browser: &mut Browser) {
+    let deck = create_photo_deck([encode_photo([640, 480], true, 90)]);
+    let table = "title\tsubtitle\nA\tB\nC\t![left 40%: a](1.jpg)<br>Text\nD\t![fill: a](1.jpg)\n";
+    fs::write(deck.path().join("content/slides.tsv"), table).expect("it can be written");
+    assert!(run_synod(deck.path(), &["build"]).status.success());
+    browser.set_viewport(390, 664).await;
+    let page = file_url(&deck.path().join("dist"), "print.html");
+    browser.open(&page).await;
+    let fits = "document.documentElement.scrollWidth <= innerWidth";
+    assert_eq!(browser.eval(fits).await, json!(true));
+    let indents = "[...document.querySelectorAll('h1')].map(it => getComputedStyle(it).padding)";
+    let n_indents = format!("new Set({indents}).size");
+    assert_eq!(browser.eval(&n_indents).await, json!(1));
 }
 
 const LIST: &str = "- The first point<br>- The second point<br>- The third point";

@@ -11,6 +11,7 @@ in_engine! { chromium, CHROMIUM:
     files::points_appear_one_by_one,
     files::large_images_show_from_disk,
     files::images_are_large_on_the_page_to_read,
+    files::images_fit_the_handout_on_a_phone,
     files::png_has_double_resolution,
     files::pdf_has_the_chosen_pages_and_bookmarks,
     files::link_preview_shows_the_whole_slide,
