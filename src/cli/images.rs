@@ -19,7 +19,7 @@ use std::thread;
 /// The most photos that are scaled at once. Each needs about 150 MB of memory.
 const THREADS_MAX: usize = 4;
 /// The size of a file above which Cloudflare Pages, GitHub's uploads and most mail servers refuse.
-const FILE_BYTES_MAX: usize = 25 << 20;
+pub const FILE_BYTES_MAX: usize = 25 << 20;
 /// How many images a warning names.
 const NAMED_IMAGES_MAX: usize = 3;
 
@@ -60,28 +60,31 @@ pub fn scale_down_photos(options: &Options, site: &Site) {
 
 /// Warns if a file that has been made from `site` is too large to publish.
 pub fn warn_if_too_large(options: &Options, site: &Site, path: &Path, file: &[u8]) {
-    if file.len() <= FILE_BYTES_MAX {
-        return;
+    if file.len() > FILE_BYTES_MAX {
+        print_warning(options, &describe_large_file(site, path, file));
     }
+}
+
+/// Says that a file which has been made from `site` is too large, and which images take its room.
+pub fn describe_large_file(site: &Site, path: &Path, file: &[u8]) -> String {
     let sites = [site].into_iter().chain(site.translations.values());
     let mut images: Vec<&Image> = sites.flat_map(|it| &it.images).map(|it| &**it).collect();
     images.sort_by_key(|image| (Reverse(image.bytes().len()), &image.path));
     images.dedup_by_key(|image| &image.path);
     // Any other file is compressed, and has the whole deck.
     let is_page = path.extension().is_some_and(|it| it == "html");
-    let shown = (images.iter()).filter(|image| !is_page || is_embedded_in(image, file));
+    images.retain(|image| !is_page || is_embedded_in(image, file));
 
     let describe = |it: &&Image| format!("`{}` ({})", it.path, format_size(it.bytes().len()));
-    let largest: Vec<String> = shown.take(NAMED_IMAGES_MAX).map(describe).collect();
-    let remedy = match largest.is_empty() {
-        true => "split the deck".to_string(),
-        false => format!("shrink its largest images: {}", largest.join(", ")),
+    let largest = Vec::from_iter(images.iter().take(NAMED_IMAGES_MAX).map(describe)).join(", ");
+    let remedy = match images.len() {
+        0 => "split the deck".to_string(),
+        1..=NAMED_IMAGES_MAX => format!("shrink {largest}"),
+        n_images => format!("shrink its {n_images} images, of which the largest are {largest}"),
     };
     let (path, size) = (path.shown(), format_size(file.len()));
     let limit = FILE_BYTES_MAX >> 20;
-    let warning =
-        format!("`{path}` has {size}, but some hosts and mail servers take only {limit} MiB");
-    print_warning(options, &format!("{warning}; {remedy}"));
+    format!("`{path}` has {size}, but some hosts and mail servers take only {limit} MiB; {remedy}")
 }
 
 /// Looks for a sample from the middle of an image, where Base64 begins a group of three bytes.

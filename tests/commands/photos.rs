@@ -167,6 +167,10 @@ fn a_file_that_hosts_refuse_gets_a_warning_with_its_largest_images() {
         warning.ends_with("`2.jpg` (11.1 MiB), `1.jpg` (9.1 MiB)"),
         "{warning}"
     );
+
+    let exported = WatchProcess::start(deck, &[]).post_with_token(".export", "single");
+    let (head, _) = exported.split_once("\r\n\r\n").expect("it has a body");
+    assert!(head.contains("shrink%20%602%2Ejpg"), "{head}");
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Makes the files that the editor's *Export* downloads.
 
 use crate::cli::failure::Failure;
+use crate::cli::images::{FILE_BYTES_MAX, describe_large_file};
 use crate::cli::render::exam::draw_seed;
 use crate::cli::render::pdf::print_page;
 use crate::cli::render::screen::ScreenFormat;
@@ -9,6 +10,7 @@ use generator::archive;
 use generator::site::Inputs;
 use generator::site::exam::{Exam, SHEETS_MAX, render_exam};
 use generator::site::screen::{Selection, render_screen_page};
+use std::path::Path;
 use workspace::deck_files::to_project_files;
 use workspace::export::{
     ExportFormat, Exported, build_for_export, export_editable_copy, export_slides,
@@ -16,6 +18,16 @@ use workspace::export::{
 
 /// Exports a deck in the format with this name. Adds what the author should know to `warnings`.
 pub fn export_deck(inputs: &Inputs, format: &str, warnings: &mut Vec<String>) -> Exported {
+    let (name, bytes) = create_file(inputs, format, warnings)?;
+    // An editable copy is not for publishing, and has the author's own photos.
+    if bytes.len() > FILE_BYTES_MAX && format != "copy" {
+        let (site, _) = build_for_export(inputs.clone(), false)?;
+        warnings.push(describe_large_file(&site, Path::new(&name), &bytes));
+    }
+    Ok((name, bytes))
+}
+
+fn create_file(inputs: &Inputs, format: &str, warnings: &mut Vec<String>) -> Exported {
     match format {
         "zip" => export_slides(inputs.clone(), ExportFormat::Zip),
         "single" => export_slides(inputs.clone(), ExportFormat::Single),
