@@ -92,7 +92,7 @@ fn measure_photos(kind: &str, n_photos: usize, photo: &[u8]) {
         library,
         build.clock_seconds,
     );
-    let rebuild = measure_rebuild(deck, "slides.tsv", "\tPhoto");
+    let rebuild = measure_rebuild(deck, "slides.tsv", "\tPhoto 1");
     print_row(
         "a new title, over a build (s)",
         rebuild,
