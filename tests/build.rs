@@ -2,6 +2,9 @@
 
 use std::env;
 use std::path::Path;
+// The feature `tools` turns on `fold` in this library. If that were not always on, all macros and
+// what uses them would be compiled twice.
+use syn as _;
 
 fn main() {
     // Otherwise, Cargo would run this again after any change in the package.

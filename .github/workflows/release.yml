@@ -57,12 +57,12 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: rustup update stable --no-self-update && pipx install uv
       - run: tools/release/set-repository "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - run: |
           # shellcheck disable=SC2086
-          uvx --from 'maturin[zig]==1.17.1' maturin build --target "$TARGET" --out packages/wheels $LINK
+          uvx --from 'maturin[zig]==1.17.3' maturin build --target "$TARGET" --out packages/wheels $LINK
       - name: The tag is the version
         run: test "$("$PROGRAM" --version)" = "synod ${GITHUB_REF_NAME#v}"
       - run: node tools/release/pack.js "$TARGET" "$PROGRAM" packages
@@ -138,7 +138,7 @@ jobs:
     steps:
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/download-artifact@v8
         with:
           path: packages

@@ -12,9 +12,12 @@ jobs:
   test:
     runs-on: ubuntu-latest
     # With the newest Rust, a new lint could block a release.
-    container: rust:1.95-trixie # Debian, for which `tests/run` installs what it needs
+    container: rust:1.100-trixie # Debian, for which `tests/run` installs what it needs
     steps:
       - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - uses: actions/cache@v5
         with:
           path: |

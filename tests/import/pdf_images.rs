@@ -63,6 +63,8 @@ fn make_pdf(content: &str, entries: &str) -> Vec<u8> {
              /XObject << /Halves 5 0 R /Cutout 8 0 R /Coarse 9 0 R /Sticker 10 0 R /Photo 11 0 R \
              /Redacted 13 0 R >> /Pattern << /Large 14 0 R /Small 15 0 R >> \
              /Shading << /Fade << /ShadingType 2 /ColorSpace /DeviceGray /Coords [0 0 640 0] \
+             /Function << /FunctionType 2 /Domain [0 1] /N 1 /C0 [0] /C1 [0.8] >> >> \
+             /Glow << /ShadingType 3 /ColorSpace /DeviceGray /Coords [250 200 0 250 200 120] \
              /Function << /FunctionType 2 /Domain [0 1] /N 1 /C0 [0] /C1 [0.8] >> >> >> \
              /ExtGState << /Clear << /ca 0 >> /Half << /ca 0.5 >> /Marker << /BM /Multiply >> \
              /Masked << /SMask << /S /Luminosity /G 12 0 R >> >> \
@@ -126,6 +128,8 @@ fn hidden_pixels_are_blanked() {
         format!("{PICTURE} 200 100 100 77 re f 200 177 100 123 re f"),
         format!("{PICTURE} 100 w 250 100 m 250 300 l S"),
         format!("{PICTURE} {RIGHT} W n /Fade sh"),
+        format!("{PICTURE} 120 0 520 360 re W n 1 0 0 1 200 0 cm /Fade sh"),
+        format!("{PICTURE} {RIGHT} W n /Glow sh"),
         format!("{PICTURE} -200 0 0 200 300 100 cm /Sticker Do"),
         format!("{LEFT} W n {PICTURE}"),
         format!("100 100 m 200 100 l 200 300 100 300 100 200 c W n {PICTURE}"),
@@ -166,6 +170,8 @@ fn pixels_that_show_are_unchanged() {
         format!("{PICTURE} 0 0 640 360 re 100 100 200 200 re f*"),
         format!("{PICTURE} 0 0 9 9 re W n {RIGHT} f"),
         format!("{PICTURE} /Masked gs {RIGHT} f"),
+        format!("{PICTURE} {RIGHT} W n 1 0 0 1 320 0 cm /Fade sh"),
+        format!("{PICTURE} {RIGHT} W n 1 0 0 1 200 0 cm /Glow sh"),
         format!("{PICTURE} [9 9] 0 d 100 w 250 100 m 250 300 l S"),
         format!("{PICTURE} 101 101 198 23 re f"),
         "/Pattern cs /Large scn 100 0 200 200 re f".to_string(),

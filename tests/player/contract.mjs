@@ -1,7 +1,6 @@
 /**
  * Compares the runs on standard input with those of the player's modules, using the given texts.
  */
-import "../../web/shared/older_arrays.js";
 import { readFileSync } from "node:fs";
 
 globalThis.words = JSON.parse(process.argv[2]);

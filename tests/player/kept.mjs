@@ -2,7 +2,6 @@
  * Plays the runs of links with the player's modules, and looks up what keys do. Reads JSON from
  * standard input: the texts of the pages, the scene of each page, links, and keys.
  */
-import "../../web/shared/older_arrays.js";
 import { readFileSync } from "node:fs";
 
 const { words, scenes, links, keys } = JSON.parse(readFileSync(0, "utf8"));

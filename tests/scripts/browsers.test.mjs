@@ -29,8 +29,8 @@ const HARMLESS_IN_EDITOR = {
   "only a folder from showDirectoryPicker has it": ".createWritable",
   "they are our own, or a library's": `.actions, .addElement, .address, .annotation, .ariaLevel,
     .chunks, .closedBy, .conditions, .delay, .dispose, .drop, .effects, .em, .fence, .image,
-    .intersection, .isError, .lock, .memory, .number, .priority, .remote, .resize, .s, .share,
-    .side, .states, .sync, .tag, .take, .turn, .unlock, .windows`,
+    .intersection, .isError, .lock, .memory, .number, .priority, .remote, .resize, .s, .scrollParent,
+    .share, .side, .states, .sync, .tag, .take, .turn, .unlock, .windows`,
 };
 
 /** The same for styles. */

@@ -1,5 +1,4 @@
 /** The search, and the link that students hand in. */
-import "../../web/shared/older_arrays.js";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";

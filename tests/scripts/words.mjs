@@ -2,7 +2,6 @@
  * Sets the texts of the scripts to the English ones, like the build does in a page. This must be
  * imported before any of the modules.
  */
-import "../../web/shared/older_arrays.js";
 import { readFileSync } from "node:fs";
 
 const file = new URL("../../templates/words/en.toml", import.meta.url);

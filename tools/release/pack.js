@@ -87,7 +87,7 @@ try {
     ...common,
     type: "module",
     bin: { synod: "synod.js" },
-    engines: { node: ">=18" },
+    engines: { node: ">=26" },
     optionalDependencies: Object.fromEntries(platforms),
   });
 } finally {

@@ -1,4 +1,4 @@
-/** Adds the methods of arrays that older browsers lack, and so does Node.js 18 in the tests. */
+/** Adds the methods of arrays that older browsers lack. */
 
 /**
  * @param {object} target

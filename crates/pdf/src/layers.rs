@@ -8,7 +8,7 @@ use crate::scan::PAGE_STEPS_MAX;
 use crate::spans::{Outline, find_tolerance};
 use hayro_svg::hayro_interpret::FillRule;
 use hayro_svg::hayro_interpret::kurbo::{
-    self, Affine, BezPath, Cap, Join, Rect, Shape, Stroke, StrokeOpts,
+    self, Affine, BezPath, Cap, Circle, Join, Rect, Shape, Stroke, StrokeOpts,
 };
 use image::GrayAlphaImage;
 use roxmltree::{Document, Node};
@@ -28,6 +28,8 @@ const DEPTH_MAX: usize = 200;
 const COVERING_STROKE_MIN: f64 = 2.0;
 /// The accuracy with which a shape becomes a path.
 const PATH_TOLERANCE: f64 = 0.05;
+/// How far the extended end of a gradient is taken to reach, in lengths of the gradient.
+const EXTENSION: f64 = 1_000.0;
 const XLINK: &str = "http://www.w3.org/1999/xlink";
 
 /// Something that is painted.
@@ -295,12 +297,17 @@ impl<'s> Reader<'s> {
             _ => PARTLY,
         });
 
-        let is_clear = |stop| read_number(stop, "stop-opacity").is_some_and(|alpha| alpha < 1.0);
         match self.follow(shape, name) {
             Some(pattern) if pattern.has_tag_name("pattern") => {
                 return self.read_pattern(pattern, layer);
             }
-            Some(gradient) if gradient.children().any(is_clear) => layer.fade(PARTLY),
+            Some(gradient) if gradient.children().any(is_clear) => {
+                let transform = layer.transform * read_transform(gradient, "gradientTransform");
+                match find_opaque_area(gradient) {
+                    Some(area) => layer.clip(Outline::new(&(transform * area), FillRule::EvenOdd)),
+                    None => layer.fade(PARTLY),
+                }
+            }
             None if paint.is_empty() => layer.fade(PARTLY),
             _ => {}
         }
@@ -386,6 +393,44 @@ fn read_stroke(shape: Node<'_, '_>, width: f64) -> Stroke {
     let stroke = Stroke::new(width).with_caps(cap).with_join(join);
     let limit = read_number(shape, "stroke-miterlimit").unwrap_or(stroke.miter_limit);
     stroke.with_miter_limit(limit)
+}
+
+fn is_clear(stop: Node<'_, '_>) -> bool {
+    read_number(stop, "stop-opacity").is_some_and(|alpha| alpha < 1.0)
+}
+
+/// Returns the band or the ring that a gradient covers, in its own coordinates. Beyond an end that
+/// the PDF does not extend, it is clear.
+fn find_opaque_area(gradient: Node<'_, '_>) -> Option<BezPath> {
+    let stops = Vec::from_iter(gradient.children().filter(Node::is_element));
+    let find_end = |outermost: Node<'_, '_>, opaque, extension| match is_clear(outermost) {
+        true => read_number(opaque, "offset"),
+        false => Some(extension),
+    };
+    let opaque = Vec::from_iter(stops.iter().copied().filter(|stop| !is_clear(*stop)));
+    let start = find_end(*stops.first()?, *opaque.first()?, -EXTENSION)?;
+    let end = find_end(*stops.last()?, *opaque.last()?, EXTENSION)?;
+
+    let interpolate = |from, to, offset: f64| {
+        let from = read_number(gradient, from)?;
+        Some(from + (read_number(gradient, to)? - from) * offset)
+    };
+    if gradient.has_tag_name("linearGradient") {
+        let [left, right] = [start, end].map(|offset| interpolate("x1", "x2", offset));
+        return Some(Rect::new(left?, -EXTENSION, right?, EXTENSION).to_path(PATH_TOLERANCE));
+    }
+
+    let [first, last] = [start, end].map(|offset| {
+        let [x, y, radius] = [("fx", "cx"), ("fy", "cy"), ("fr", "r")]
+            .map(|(from, to)| interpolate(from, to, offset));
+        Some(Circle::new((x?, y?), radius?))
+    });
+    let (first, last) = (first?, last?);
+    // Circles that do not lie within each other paint a cone.
+    let is_ring = (last.radius - first.radius).abs() > last.center.distance(first.center);
+    let circles = [first, last].into_iter().filter(|it| it.radius > 0.0);
+    let outlines = circles.flat_map(|it| it.path_elements(it.radius / EXTENSION));
+    is_ring.then(|| outlines.collect())
 }
 
 fn read_transform(element: Node<'_, '_>, name: &str) -> Affine {

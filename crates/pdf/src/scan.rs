@@ -200,7 +200,7 @@ impl PageScan {
             && let Pattern::Tiling(tile) = &**pattern
         {
             self.visit(pattern.cache_key(), |scan| {
-                tile.interpret(scan, Affine::IDENTITY, false);
+                tile.interpret(scan, Affine::IDENTITY);
             });
         }
     }
@@ -361,6 +361,8 @@ impl<'a> Device<'a> for PageScan {
         opacity: f32,
         mask: Option<SoftMask<'a>>,
         mode: BlendMode,
+        _isolated: bool,
+        _knockout: bool,
     ) {
         self.count_step();
         let is_blended = self.visit_blending(mask.as_ref(), mode);

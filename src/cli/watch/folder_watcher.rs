@@ -7,7 +7,7 @@
 
 use crate::cli::watch::save::EditorRequest;
 use notify::event::{AccessKind, AccessMode};
-use notify::{Event, EventKind, RecommendedWatcher, RecursiveMode, Watcher};
+use notify::{Event, EventKind, PathOp, RecommendedWatcher, RecursiveMode, Watcher};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
@@ -155,15 +155,19 @@ impl FolderWatcher {
         }
 
         // On macOS, each change of the watched paths drops the waiting events, so we make only one.
-        let mut batch = watcher.paths_mut();
-        for folder in folders.keys() {
-            let _ = batch.remove(folder);
-        }
+        let mut batch = Vec::from_iter(folders.keys().map(PathOp::unwatch));
+        batch.extend(folders.iter().map(|(folder, mode)| match mode {
+            RecursiveMode::Recursive => PathOp::watch_recursive(folder),
+            RecursiveMode::NonRecursive => PathOp::watch_non_recursive(folder),
+        }));
         let mut is_watched = true;
-        for (folder, mode) in folders {
-            is_watched &= batch.add(folder, mode).is_ok();
+        // A batch ends at its first failure, such as a folder that was not watched yet.
+        while !batch.is_empty()
+            && let Err(error) = watcher.update_paths(batch)
+        {
+            is_watched &= matches!(error.origin, Some(PathOp::Unwatch(_)));
+            batch = error.remaining;
         }
-        is_watched &= batch.commit().is_ok();
 
         self.interval = if is_watched {
             RESCAN_INTERVAL

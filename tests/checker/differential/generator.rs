@@ -713,7 +713,7 @@ impl Generator {
             } else {
                 self.random_update(&other, kind, scope)
             };
-            body.extend(Some(noted).filter(|_| other != register));
+            body.extend((other != register).then_some(noted));
         }
         match (kind, number) {
             (Number, Some(index)) => {

@@ -142,7 +142,9 @@ fn svg_dimensions(attributes: &Attributes) -> Option<(f64, f64)> {
         } else {
             1000.0 / longer
         };
-        Some((width * scale, height * scale)).filter(|_| longer.is_finite())
+        longer
+            .is_finite()
+            .then_some((width * scale, height * scale))
     })
 }
 
