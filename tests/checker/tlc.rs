@@ -242,7 +242,9 @@ fn tlc_finds_as_many_states_of_paxos() {
     // answers, and proposers that count beyond a majority and forget that they were refused.
     let text = include_str!("../../content/protocols/paxos.protocol")
         .replace("        when count(prepared) < majority(acceptors)\n", "")
+        .replace("    outbid       = no or yes", "")
         .replace("        outbid = yes\n", "")
+        .replace(".outbid = yes", ".phase = refused")
         .replace("        when count(votes) < majority(acceptors)\n", "");
     let forgetful = parse_protocol(&text.replace("        answer = done\n", ""));
     for (case, states) in [
