@@ -23,9 +23,9 @@ const HARMLESS_IN_PAGES = {
 /** The same for the editor and the studio. */
 const HARMLESS_IN_EDITOR = {
   "older.js adds them": `.ariaDisabled, .ariaExpanded, .ariaPressed, .role, .toReversed`,
-  "they are tested before use": `.Segmenter, .autocapitalize, .canParse, .caretPositionFromPoint,
-    .caretRangeFromPoint, .editContext, .getComposedRanges, .imageSmoothingQuality, .scheduling,
-    .showDirectoryPicker, Intl.Segmenter, URL.canParse`,
+  "they are tested before use": `.HTMLDialogElement, .Segmenter, .autocapitalize, .canParse,
+    .caretPositionFromPoint, .caretRangeFromPoint, .editContext, .getComposedRanges,
+    .imageSmoothingQuality, .scheduling, .showDirectoryPicker, Intl.Segmenter, URL.canParse`,
   "only a folder from showDirectoryPicker has it": ".createWritable",
   "they are our own, or a library's": `.actions, .addElement, .address, .annotation, .ariaLevel,
     .chunks, .closedBy, .conditions, .delay, .dispose, .drop, .effects, .em, .fence, .image,
