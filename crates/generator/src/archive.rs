@@ -1,5 +1,6 @@
 //! Packs files into a ZIP archive and unpacks them. The same files always give the same bytes.
 
+use checker::threads;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read, Write};
@@ -27,6 +28,9 @@ const ENTRIES_MAX: usize = 20_000;
 
 /// The size of a file above which it is compressed with less effort, in bytes.
 const THOROUGH_BYTES_MAX: u64 = 400_000;
+
+/// How many files are compressed at once, each on a thread of its own.
+const FILES_AT_ONCE: usize = 8;
 
 /// How long the name of a deck's folder may be: with an extension it must fit into 255 bytes, and
 /// with the names of pages and of a folder to unpack it in, into the 260 characters of a path on
@@ -74,13 +78,28 @@ fn write_zip<'a>(
 ) -> ZipResult<Vec<u8>> {
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
 
-    for (name, bytes) in files {
-        let options = file_options(&name, bytes.len() as u64);
-        archive.start_file(format!("{folder}/{name}"), options)?;
-        archive.write_all(&bytes)?;
+    let mut files = files.peekable();
+    while files.peek().is_some() {
+        threads::scope(|scope| {
+            let batch = files.by_ref().take(FILES_AT_ONCE);
+            let jobs = Vec::from_iter(batch.map(|(name, bytes)| {
+                scope.spawn(move || compress_file(&format!("{folder}/{name}"), &bytes))
+            }));
+            jobs.into_iter().try_for_each(|job| {
+                archive.merge_archive(job.join().expect("compressing does not panic")?)
+            })
+        })?;
     }
 
     Ok(archive.finish()?.into_inner())
+}
+
+/// Returns an archive with one file, which another archive can take without compressing it again.
+fn compress_file(path: &str, bytes: &[u8]) -> ZipResult<ZipArchive<Cursor<Vec<u8>>>> {
+    let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
+    archive.start_file(path, file_options(path, bytes.len() as u64))?;
+    archive.write_all(bytes)?;
+    archive.finish_into_readable()
 }
 
 fn file_options(name: &str, n_bytes: u64) -> SimpleFileOptions {
