@@ -167,8 +167,8 @@ impl Watch<'_> {
 
     fn list_watched_paths(&self) -> Vec<PathBuf> {
         let mut paths = locate::input_paths(self.options);
-        // Another command may add `deck.html` to the output folder.
-        paths.push(self.options.out.clone());
+        // The output folder is left to the regular rescan, because each of our own writes to it
+        // would make us read all photos again.
         paths.extend(self.trace_deck.iter().flat_map(TraceDeck::input_files));
         if self.options.table.is_some() {
             paths.extend(self.loaded_images().map(|it| self.options.content.join(it)));
