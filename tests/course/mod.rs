@@ -6,5 +6,6 @@ pub mod exercise_answers;
 pub mod lessons;
 pub mod own_runs;
 mod paxos;
+mod rebuilds;
 pub mod site;
 pub mod slide_regressions;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use support::deck::build_or_panic;
 use support::suite::quick_or_full;
 use synod::site::preview::PreviewCache;
-use synod::site::{BakeCache, Inputs};
+use synod::site::{Inputs, SceneCache};
 
 /// Replaces a text in a file of a deck.
 fn replace_in_file(deck: &mut Inputs, file: &str, old: &str, new: &str) {
@@ -35,7 +35,7 @@ fn previews_equal_the_full_build_after_every_change() {
         quick_or_full(rows.join("\n"), table.clone()).into(),
     );
 
-    let (mut previews, mut baked) = (PreviewCache::default(), BakeCache::default());
+    let (mut previews, mut baked) = (PreviewCache::default(), SceneCache::default());
     for (page, file, old, new) in [
         ("22.html", "deck.toml", "title = \"", "title = \"New: "),
         ("22.html", "slides.tsv", " the ", " THE "),
@@ -69,7 +69,7 @@ fn a_deck_with_an_error_has_no_previews() {
     ] {
         replace_in_file(&mut deck, "slides.tsv", old, new);
         let inputs = Arc::new(deck.clone());
-        let slides = previews.render_slides(&inputs, &open, &mut BakeCache::default());
+        let slides = previews.render_slides(&inputs, &open, &mut SceneCache::default());
         assert_eq!(slides.len(), n_slides, "{new}");
     }
 }

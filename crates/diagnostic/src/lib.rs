@@ -27,6 +27,7 @@ pub mod suggest;
 
 use crate::help::Help;
 use std::borrow::Cow;
+use std::fmt;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -98,12 +99,19 @@ impl SheetCell {
 }
 
 /// A byte range in a source.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub struct Span {
     /// The text that the offsets refer to.
     pub source: Arc<Source>,
     /// Byte offsets, at character boundaries.
     pub range: Range<usize>,
+}
+
+/// Prints only its text, so that keys made from `Debug` text do not depend on the rest of the file.
+impl fmt::Debug for Span {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.source.text.get(self.range.clone()).fmt(formatter)
+    }
 }
 
 /// Whether a diagnostic stops the build.

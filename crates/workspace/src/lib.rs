@@ -177,8 +177,8 @@ impl Workspace {
     /// Renders only the slides at `paths`, which is much faster than a rebuild.
     pub fn preview_slides(&mut self, paths: &[String]) -> Preview {
         let inputs = self.inputs_with_cached_results();
-        let bake_cache = &mut self.rebuilder.bake_cache;
-        let pages = self.previews.render_slides(&inputs, paths, bake_cache);
+        let scene_cache = &mut self.rebuilder.scene_cache;
+        let pages = self.previews.render_slides(&inputs, paths, scene_cache);
         let slide_keys = self.previews.list_slide_keys();
         Preview {
             inputs,

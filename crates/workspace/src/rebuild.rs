@@ -15,7 +15,7 @@ use crate::error::Problem;
 use crate::problems;
 use anstream::adapter::strip_str;
 use diagnostic::{Diagnostic, Diagnostics, Severity, Source, report};
-use generator::site::{self, BakeCache, Inputs, Progress, ProgressCallback, Site};
+use generator::site::{self, Inputs, Progress, ProgressCallback, SceneCache, Site};
 use serde::{Deserialize, Serialize};
 use std::ops::ControlFlow;
 use std::sync::Arc;
@@ -71,12 +71,12 @@ impl Build {
         inputs: Arc<Inputs>,
         on_progress: &mut ProgressCallback<'_>,
     ) -> (Build, ResultCache) {
-        Build::run_with_cache(inputs, &mut BakeCache::default(), on_progress)
+        Build::run_with_cache(inputs, &mut SceneCache::default(), on_progress)
     }
 
     fn run_with_cache(
         inputs: Arc<Inputs>,
-        bake_cache: &mut BakeCache,
+        scene_cache: &mut SceneCache,
         on_progress: &mut ProgressCallback<'_>,
     ) -> (Build, ResultCache) {
         let mut results = ResultCache::default();
@@ -91,7 +91,7 @@ impl Build {
         };
 
         let mut diagnostics = Diagnostics::new();
-        let site = site::rebuild(&inputs, bake_cache, &mut collect, &mut diagnostics);
+        let site = site::rebuild(&inputs, scene_cache, &mut collect, &mut diagnostics);
         let build = Build {
             inputs,
             site,
@@ -219,7 +219,7 @@ pub(super) struct Rebuilder {
     /// The results of finished jobs. `.checks` only gets them once the deck has no errors.
     results: ResultCache,
     last_built: Option<Arc<Inputs>>,
-    pub bake_cache: BakeCache,
+    pub scene_cache: SceneCache,
     /// The job that the host should be running.
     job: Option<SearchJob>,
     n_jobs: JobId,
@@ -243,7 +243,7 @@ impl Rebuilder {
             None => {
                 let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
                 let (build, _results) =
-                    Build::run_with_cache(cached, &mut self.bake_cache, on_progress);
+                    Build::run_with_cache(cached, &mut self.scene_cache, on_progress);
                 build
             }
         };

@@ -227,6 +227,12 @@ impl<'a> Storyboard<'a> {
         arrange_picture(picture, self.neighbours.as_deref(), viewport)
     }
 
+    /// Returns the pictures on which its layouts depend: its own, and those of its neighbours.
+    pub fn pictures_of_layout(&self) -> impl Iterator<Item = &Picture> {
+        let others = self.neighbours.iter().flat_map(|others| &others.pictures);
+        std::iter::once(&self.scene.picture).chain(others)
+    }
+
     /// Whether it shares its layout with the slide before or after it.
     pub fn has_neighbours(&self) -> bool {
         self.neighbours.is_some()

@@ -77,6 +77,10 @@ impl Contents {
         }
     }
 
+    fn count_bytes(&self) -> usize {
+        self.chunks.iter().map(|chunk| chunk.as_bytes().len()).sum()
+    }
+
     fn join_chunks(&self) -> Cow<'_, [u8]> {
         match self.chunks.as_slice() {
             [chunk] => chunk.as_bytes().into(),
@@ -188,7 +192,9 @@ impl PartialEq for Contents {
         if self.images != other.images {
             return self.bytes() == other.bytes();
         }
-        self.chunks == other.chunks || self.join_chunks() == other.join_chunks()
+        let have_same_length = || self.count_bytes() == other.count_bytes();
+        self.chunks == other.chunks
+            || have_same_length() && self.join_chunks() == other.join_chunks()
     }
 }
 

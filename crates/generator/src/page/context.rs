@@ -541,7 +541,7 @@ pub(crate) struct HeadingContext<'a> {
 }
 
 /// The texts of a challenge to the reader.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub(crate) struct DareContext {
     /// The fewest moves, if it is possible: `possible in 4`.
     pub least: String,
@@ -550,7 +550,7 @@ pub(crate) struct DareContext {
 }
 
 /// The story and demo of a scene, for its page.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub(crate) struct PlayContext {
     /// The answers from which readers choose before the story.
     pub answers: Vec<AnswerContext>,
@@ -610,7 +610,7 @@ pub(crate) struct PlayContext {
 }
 
 /// The texts that the replayer of a baked slide shows.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub(crate) struct BakedContext {
     /// Those that are built in, as JSON that is safe inside a `<script>` element.
     pub words: String,
@@ -621,7 +621,7 @@ pub(crate) struct BakedContext {
 }
 
 /// A number that readers may change.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub(crate) struct NumberContext {
     /// The name of the things that it counts, such as `replicas`.
     pub name: String,
@@ -632,7 +632,7 @@ pub(crate) struct NumberContext {
 }
 
 /// The picture of a scene with another cast.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub(crate) struct CastVariant {
     /// The number of actors of each role, as the player writes it: `1,5`.
     pub cast: String,
@@ -643,7 +643,7 @@ pub(crate) struct CastVariant {
 }
 
 /// One possible outcome of a run.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub(crate) struct EndingContext {
     /// The outcome: `1`.
     pub outcome: String,
@@ -677,7 +677,7 @@ pub(crate) struct OverviewEntry {
 }
 
 /// An answer from which readers choose.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub(crate) struct AnswerContext {
     /// The answer as sanitized HTML.
     pub say: String,

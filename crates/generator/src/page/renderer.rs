@@ -8,15 +8,17 @@ use crate::page::course::series::{
 };
 use crate::page::csp::POLICY_PLACEHOLDER;
 use crate::page::player::wire::scene::SceneMode;
-use crate::page::slide::baked::{BakedSlides, Baking};
+use crate::page::slide::baked::Baking;
 use crate::page::slide::text_box::TextBox;
 use crate::page::slide::{order, slide_keys};
 use crate::page::templates::Templates;
 use deck::Deck;
-use draw::storyboard::Storyboards;
+use draw::storyboard::{Storyboard, Storyboards};
 use draw::style::look::RoleLooks;
 use scene::Scene;
+use std::any::{Any, TypeId};
 use std::collections::BTreeMap;
+use std::fmt::Debug;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use tera::Value;
 
@@ -36,16 +38,26 @@ pub(crate) struct PageRenderer<'a> {
     /// The key of each slide for a reader's progress.
     pub(crate) slide_keys: Vec<String>,
     /// The print version of each slide's scene, drawn on first use.
-    pub(crate) print_cache: Vec<OnceLock<PrintedScene>>,
+    pub(crate) print_cache: Vec<OnceLock<Arc<PrintedScene>>>,
     /// The film of each slide, baked on first use.
     pub(crate) bakings: Vec<OnceLock<Arc<Baking>>>,
-    /// Those of earlier builds, if the deck is being edited.
-    pub(crate) earlier_bakings: Option<&'a dyn BakedSlides>,
+    /// What earlier builds have made from the scenes, if the deck is being edited.
+    pub(crate) earlier_parts: Option<&'a dyn EarlierParts>,
     /// The box for the text of each slide with a picture, measured on first use.
     pub(crate) text_boxes: OnceLock<Vec<Option<TextBox>>>,
     /// The CSS of the slides so far. Many slides have the same.
     css_cache: Mutex<BTreeMap<SlideStyle, Value>>,
     pub(crate) scene_mode: SceneMode,
+}
+
+/// Something that has been made from a scene, such as its film or its print version.
+pub(crate) type Part = Arc<dyn Any + Send + Sync>;
+
+/// Keeps parts from one build to the next.
+pub(crate) trait EarlierParts: Sync {
+    /// Returns the part of a scene that `description` stands for. Calls `make` if it is not known.
+    fn find_or_make(&self, of: &Storyboard<'_>, description: &str, make: &dyn Fn() -> Part)
+    -> Part;
 }
 
 /// The deck that follows in a series.
@@ -124,7 +136,7 @@ impl<'a> PageRenderer<'a> {
             slide_keys: slide_keys::list_slide_keys(&deck.slides),
             print_cache: deck.slides.iter().map(|_| OnceLock::new()).collect(),
             bakings: deck.slides.iter().map(|_| OnceLock::new()).collect(),
-            earlier_bakings: None,
+            earlier_parts: None,
             text_boxes: OnceLock::new(),
             css_cache: Mutex::default(),
             scene_mode: SceneMode::Playing,
@@ -149,6 +161,24 @@ impl<'a> PageRenderer<'a> {
     /// Sets how the scenes of slides are played.
     pub fn with_scene_mode(self, scene_mode: SceneMode) -> PageRenderer<'a> {
         PageRenderer { scene_mode, ..self }
+    }
+
+    /// Returns what `make` makes from the scene of the slide at `index`, or has made from the same
+    /// scene in an earlier build. `options` must have all that it takes from the table of slides.
+    /// The type of the result tells the parts of a scene apart.
+    pub(crate) fn reuse_or_make<T: Any + Send + Sync>(
+        &self,
+        index: usize,
+        options: impl Debug,
+        make: impl Fn() -> T,
+    ) -> Arc<T> {
+        let Some((earlier, storyboard)) = self.earlier_parts.zip(self.storyboards.of_slide(index))
+        else {
+            return Arc::new(make());
+        };
+        let description = format!("{:?}", (TypeId::of::<T>(), options));
+        let part = earlier.find_or_make(storyboard, &description, &|| Arc::new(make()));
+        part.downcast().expect("its description has its type")
     }
 
     pub(crate) fn build_page_head(

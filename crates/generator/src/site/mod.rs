@@ -13,7 +13,7 @@
 //!
 //! Storyboards are lazy: they compute a layout or a frame when a page first asks for it. So most of
 //! the work of drawing, and all painting of SVG, happens during the render stage. So does baking,
-//! which turns the runs of a slide into its film; `bake_cache` keeps those for the next build.
+//! which turns the runs of a slide into its film. `scene_cache` keeps all that for the next build.
 //!
 //! An error does not end a stage. If `scenes.toml` misspells a role and row 7 names a missing
 //! image, the author learns of both at once. Only the searches are skipped then, because they can
@@ -24,7 +24,6 @@
 //! pages from which PowerPoint and PDF files are made.
 
 pub mod animation;
-mod bake_cache;
 mod check;
 pub mod content;
 pub mod course;
@@ -39,11 +38,11 @@ pub mod preview;
 pub mod public_copy;
 pub mod read;
 mod render;
+mod scene_cache;
 pub mod screen;
 mod slideshow;
 pub mod translations;
 
-pub use bake_cache::BakeCache;
 pub use content::{load_content, load_content_within};
 pub use inputs::{
     BuildOptions, Folder, Inputs, Progress, ProgressCallback, SLIDE_TABLES, TABLE_PATH_ENTRY,
@@ -51,6 +50,7 @@ pub use inputs::{
 };
 pub use output::{Site, SlidePage};
 pub use read::DeckReader;
+pub use scene_cache::SceneCache;
 
 use crate::page::course::series::SiteDeck;
 use crate::page::templates::Templates;
@@ -75,29 +75,29 @@ pub fn build(
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
-    let bake_cache = None;
-    build_with_cache(reader, decks, bake_cache, on_progress, diagnostics)
+    let scene_cache = None;
+    build_with_cache(reader, decks, scene_cache, on_progress, diagnostics)
 }
 
-/// Like [`build`], for a deck that is being edited. It bakes slides only if those in `bake_cache`
-/// no longer apply.
+/// Like [`build`], for a deck that is being edited. It draws and bakes only those scenes for which
+/// the parts in `scene_cache` no longer apply.
 pub fn rebuild(
     inputs: &Arc<Inputs>,
-    bake_cache: &mut BakeCache,
+    scene_cache: &mut SceneCache,
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
-    bake_cache.set_inputs(inputs);
+    scene_cache.set_inputs(inputs);
     let (reader, decks) = (DeckReader::new(inputs), None);
-    let site = build_with_cache(&reader, decks, Some(bake_cache), on_progress, diagnostics)?;
-    bake_cache.forget_unused();
+    let site = build_with_cache(&reader, decks, Some(scene_cache), on_progress, diagnostics)?;
+    scene_cache.forget_unused();
     Some(site)
 }
 
 fn build_with_cache(
     reader: &DeckReader<'_>,
     decks: Option<&[SiteDeck]>,
-    bake_cache: Option<&BakeCache>,
+    scene_cache: Option<&SceneCache>,
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
@@ -144,6 +144,6 @@ fn build_with_cache(
             files: &files,
             templates: &templates,
         };
-        render_site(&slideshow, &target, bake_cache, on_progress, diagnostics)
+        render_site(&slideshow, &target, scene_cache, on_progress, diagnostics)
     })
 }

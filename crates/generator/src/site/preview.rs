@@ -9,13 +9,13 @@ use crate::page::player::wire::scene::SceneMode;
 use crate::page::slide::slide_keys::list_slide_keys;
 use crate::page::templates::Templates;
 use crate::page::templates::built_in::TemplateFiles;
-use crate::site::bake_cache::BakeCache;
 use crate::site::content::Content;
 use crate::site::inputs::{Inputs, Progress};
 use crate::site::parse::DeckParser;
 use crate::site::read::DeckReader;
 use crate::site::read::files::differ_only_in_slides;
 use crate::site::read::templates::merge_with_built_in_templates;
+use crate::site::scene_cache::SceneCache;
 use crate::site::slideshow::Slideshow;
 use crate::site::translations::other_language_links;
 use diagnostic::{Diagnostics, has_errors};
@@ -66,9 +66,9 @@ impl PreviewCache {
         &mut self,
         inputs: &Arc<Inputs>,
         paths: &[String],
-        bake_cache: &mut BakeCache,
+        scene_cache: &mut SceneCache,
     ) -> BTreeMap<String, PreviewPage> {
-        bake_cache.set_inputs(inputs);
+        scene_cache.set_inputs(inputs);
         let language = paths.first().and_then(|path| language_of_page(path));
         self.deck = match self.deck.take() {
             Some(parsed) if parsed.differs_only_in_slides(inputs, language) => {
@@ -80,7 +80,7 @@ impl PreviewCache {
         let slides = self
             .deck
             .as_mut()
-            .and_then(|parsed| parsed.render_slides(paths, SceneMode::Playing, bake_cache));
+            .and_then(|parsed| parsed.render_slides(paths, SceneMode::Playing, scene_cache));
         slides.unwrap_or_default()
     }
 
@@ -95,8 +95,8 @@ impl PreviewCache {
 /// no such slide, or if the deck has errors.
 pub fn render_slide_for_story_recording(inputs: &Arc<Inputs>, path: &str) -> Option<Contents> {
     let mut parsed = PreviewDeck::parse(inputs, language_of_page(path))?;
-    let (paths, bake_cache) = ([path.to_string()], BakeCache::default());
-    let mut slides = parsed.render_slides(&paths, SceneMode::Recording, &bake_cache)?;
+    let (paths, scene_cache) = ([path.to_string()], SceneCache::default());
+    let mut slides = parsed.render_slides(&paths, SceneMode::Recording, &scene_cache)?;
     let page = slides.remove(path)?;
     Some(page.simulated.unwrap_or(page.contents))
 }
@@ -165,7 +165,7 @@ impl PreviewDeck {
         &mut self,
         paths: &[String],
         mode: SceneMode,
-        bake_cache: &BakeCache,
+        scene_cache: &SceneCache,
     ) -> Option<BTreeMap<String, PreviewPage>> {
         let slideshow = Slideshow::new(&mut self.content)?;
         let deck = slideshow.deck;
@@ -173,11 +173,11 @@ impl PreviewDeck {
         let languages =
             other_language_links(&self.inputs, translation, &self.deck_language, &self.files);
         let series = self.inputs.series.as_ref();
-        let bake_cache = bake_cache.for_content(slideshow.content);
+        let scene_cache = scene_cache.for_content(slideshow.content);
         let mut pages = slideshow
             .renderer(&self.templates, series, languages)
             .with_scene_mode(mode);
-        pages.earlier_bakings = Some(&bake_cache);
+        pages.earlier_parts = Some(&scene_cache);
 
         let mut rendered = BTreeMap::new();
         for path in paths {

@@ -11,10 +11,10 @@ use crate::page::templates;
 use crate::page::templates::Templates;
 use crate::page::templates::built_in::TemplateFiles;
 use crate::site::animation::choose_front_page_scene;
-use crate::site::bake_cache::BakeCache;
 use crate::site::inputs::{BuildOptions, Inputs, Progress, ProgressCallback};
 use crate::site::lint;
 use crate::site::output::{Site, SlidePage};
+use crate::site::scene_cache::SceneCache;
 use crate::site::slideshow::Slideshow;
 use crate::site::translations::{Edition, other_language_links};
 use checker::threads;
@@ -37,7 +37,7 @@ pub(super) struct RenderTarget<'a> {
 pub(super) fn render_site(
     slideshow: &Slideshow<'_>,
     target: &RenderTarget<'_>,
-    bake_cache: Option<&BakeCache>,
+    scene_cache: Option<&SceneCache>,
     on_progress: &mut ProgressCallback<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
@@ -62,9 +62,9 @@ pub(super) fn render_site(
         None
     };
 
-    let bake_cache = bake_cache.map(|cache| cache.for_content(content));
+    let scene_cache = scene_cache.map(|cache| cache.for_content(content));
     let mut pages = create_renderer(slideshow, target);
-    pages.earlier_bakings = bake_cache.as_ref().map(|cache| cache as _);
+    pages.earlier_parts = scene_cache.as_ref().map(|cache| cache as _);
     let rendered = render_all_pages(&pages, options, on_progress, diagnostics)?;
     let mut site = Site {
         title: deck.settings.title.clone(),

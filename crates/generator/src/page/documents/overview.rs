@@ -10,6 +10,7 @@ use deck::columns::SlideColumn;
 use deck::slides::Slide;
 use diagnostic::Diagnostics;
 use scene::Scene;
+use std::sync::Arc;
 
 /// Renders the overview.
 pub(crate) fn render_overview(
@@ -64,7 +65,10 @@ fn list_stylesheets(slides: &[Slide], scenes: &[Option<&Scene>]) -> Vec<&'static
 fn build_overview_entry(pages: &PageRenderer<'_>, index: usize) -> OverviewEntry {
     let slide = &pages.deck.slides[index];
     let thumbnail = match pages.storyboards.of_slide(index) {
-        Some(storyboard) => Some(storyboard.draw_thumbnail()),
+        Some(storyboard) => {
+            let svg = pages.reuse_or_make(index, "thumbnail", || storyboard.draw_thumbnail());
+            Some(Arc::unwrap_or_clone(svg))
+        }
         None => images_as_thumbnail(slide),
     };
     // `state` is the slide's number in the table. Above the last displayed number, it cannot be

@@ -193,9 +193,10 @@ impl PageRenderer<'_> {
 
         // The page of a slide and the printable document show the same pictures.
         let printed = self.storyboards.of_slide(index).map(|storyboard| {
-            self.print_cache[index]
-                .get_or_init(|| draw_printed_scene(storyboard, self.is_cover(index)))
-                .clone()
+            let is_cover = self.is_cover(index);
+            let draw = || draw_printed_scene(storyboard, is_cover);
+            let reuse = || self.reuse_or_make(index, is_cover, draw);
+            PrintedScene::clone(self.print_cache[index].get_or_init(reuse))
         });
         let PrintedScene {
             picture,

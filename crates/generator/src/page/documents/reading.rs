@@ -20,6 +20,7 @@ use diagnostic::Diagnostics;
 use draw::storyboard::Storyboard;
 use scene::Scene;
 use serde::Serialize;
+use std::sync::Arc;
 use tera::Value;
 
 /// The data for `read.html`.
@@ -93,7 +94,7 @@ pub(crate) struct ReadingSection<'a> {
 }
 
 /// What a section shows of its scene. The fields are those of [`ReadingSection`].
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct SectionFigure {
     picture: String,
     tall_picture: String,
@@ -182,7 +183,10 @@ impl PageRenderer<'_> {
         let storyboard = self.storyboards.of_slide(index).filter(|_| !is_cover);
         let scene = storyboard.map(Storyboard::scene);
         let figure = storyboard
-            .map(|storyboard| self.draw_section_figure(storyboard))
+            .map(|storyboard| {
+                self.reuse_or_make(index, (), || self.draw_section_figure(storyboard))
+            })
+            .map(Arc::unwrap_or_clone)
             .unwrap_or_default();
 
         let play = scene.and_then(Scene::play);

@@ -9,10 +9,8 @@ use bake::film::{Film, View};
 use bake::obstacle::Obstacle;
 use bake::shots::{BakedSlide, RuleCard, film_slide};
 use bake::tree::RunTree;
-use draw::layout::viewport::{BESIDE_PANEL, TALL, WIDE};
 use scene::Scene;
 use std::fmt;
-use std::sync::Arc;
 
 /// A scene that keeps the simulator, although its deck has the key `bake`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,41 +44,15 @@ impl fmt::Display for SimulationReason {
 /// A baked slide, or why it has to simulate its runs.
 pub(crate) type Baking = Result<BakedSlide, SimulationReason>;
 
-/// Baked slides that outlive a build.
-pub(crate) trait BakedSlides: Sync {
-    /// Returns the slide for a scene in these `surroundings`, and calls `bake` if it is not known.
-    fn find_or_bake(
-        &self,
-        scene: &Scene,
-        surroundings: &str,
-        bake: &dyn Fn() -> Baking,
-    ) -> Arc<Baking>;
-}
-
 impl PageRenderer<'_> {
     /// Returns `None` if the deck does not ask for baking, or the slide at `index` does not play.
     fn try_baking(&self, index: usize) -> Option<&Baking> {
         let scene = self.scenes[index].filter(|_| self.deck.settings.bakes_runs)?;
         scene.play()?;
-        let bake = || self.bake_slide(index, scene);
-        Some(
-            self.bakings[index].get_or_init(|| match self.earlier_bakings {
-                Some(earlier) => {
-                    earlier.find_or_bake(scene, &self.describe_surroundings(index), &bake)
-                }
-                None => Arc::new(bake()),
-            }),
-        )
-    }
-
-    /// Returns all that a film takes from the table of slides and from other scenes.
-    fn describe_surroundings(&self, index: usize) -> String {
-        let storyboard = self.storyboards.of_slide(index).expect("it has a scene");
-        let picture = &storyboard.scene().picture;
-        let layouts = [WIDE, BESIDE_PANEL, TALL].map(|viewport| storyboard.layout(viewport));
-        let colours = (picture.palette(), self.looks);
-        let room = (self.caption_height(index), self.is_cover(index));
-        format!("{:?}", (layouts, colours, picture.deck_wiring(), room))
+        Some(self.bakings[index].get_or_init(|| {
+            let options = (self.caption_height(index), self.is_cover(index));
+            self.reuse_or_make(index, options, || self.bake_slide(index, scene))
+        }))
     }
 
     /// Finds the runs of the slide at `index`, and films them.

@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 use words::Words;
 
 /// An exercise on the page of its slide.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub(crate) struct ExerciseContext {
     /// Its variants. The picture of the first is that of the slide, and is empty here.
     pub variants: Vec<VariantContext>,

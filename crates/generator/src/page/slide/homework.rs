@@ -13,7 +13,7 @@ use simulation::world::World;
 use std::collections::BTreeMap;
 
 /// The values that a goal asks for. Without rows if it asks for none in particular.
-#[derive(Debug, Default, Serialize)]
+#[derive(Clone, Debug, Default, Serialize)]
 pub(crate) struct GoalTable {
     /// The names of the registers.
     pub columns: Vec<String>,
@@ -22,7 +22,7 @@ pub(crate) struct GoalTable {
 }
 
 /// The values that a goal asks of one actor.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub(crate) struct GoalRow {
     /// The actor's ID.
     pub id: ActorId,

@@ -42,7 +42,6 @@ use crate::page::csp::{FinishedPage, insert_csp, insert_csp_allowing_frames};
 use crate::page::renderer::PageRenderer;
 use crate::page::slide::controls::{build_answer_contexts, build_play_context};
 use crate::page::slide::exercise::ExerciseContext;
-use crate::page::slide::picture::DrawnScene;
 use crate::page::slide::script::Player;
 use crate::page::slide::steps::{count_text_steps, last_step_url};
 use crate::page::slide::style::{fitting_font_size_css, word_count_class};
@@ -54,6 +53,8 @@ use diagnostic::Diagnostics;
 use draw::storyboard::Storyboard;
 use scene::Scene;
 use std::collections::BTreeMap;
+use std::mem::take;
+use std::sync::Arc;
 
 impl PageRenderer<'_> {
     /// Renders the page of the slide at `index`.
@@ -81,12 +82,12 @@ impl PageRenderer<'_> {
         baked: Option<&BakedSlide>,
         diagnostics: &mut Diagnostics,
     ) -> Option<FinishedPage> {
-        let mut style_hashes = Vec::new();
-        let drawn = self.draw_scene(index, baked, &mut style_hashes);
-        let context = SlidePage::new(self, index).build_context(drawn);
+        let slide = SlidePage::new(self, index);
+        let mut content = slide.reuse_or_build_scene_content(baked);
+        let style_hashes = take(&mut content.style_hashes);
+        let context = slide.build_context(content, baked.is_some());
         let mut page = self.templates.render("page.html", &context, diagnostics)?;
-        // Pictures that the player can swap have `<style>` elements of their own.
-        page.resources.styles.append(&mut style_hashes);
+        page.resources.styles.extend(style_hashes);
 
         // In full screen, a page shows the next slides in a frame.
         Some(insert_csp_allowing_frames(page, &[]))
@@ -119,12 +120,19 @@ struct SlidePage<'r, 'deck> {
     progress_key: &'r str,
 }
 
-/// What a scene adds to the visible part of its page.
+/// What a scene adds to its page.
+#[derive(Clone)]
 struct SceneContent {
     html: Option<String>,
     description: String,
     exercise: Option<ExerciseContext>,
     play: Option<PlayContext>,
+    /// Its rules for the style sheet of the page.
+    css: String,
+    /// The hashes of the `<style>` elements in the pictures that the player can swap.
+    style_hashes: Vec<String>,
+    /// The names of the scripts that play it.
+    bundles: Vec<&'static str>,
 }
 
 impl<'r, 'deck> SlidePage<'r, 'deck> {
@@ -139,43 +147,57 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
         }
     }
 
-    /// Builds all variables of the template.
-    fn build_context(self, drawn: DrawnScene) -> SlidePageContext<'r> {
-        let SlidePage {
-            renderer,
-            index,
-            scene,
-            ..
-        } = self;
-        let DrawnScene {
-            html,
-            description,
-            css,
-            casts,
-            data,
-            exercise,
-            replayer,
-        } = drawn;
-        let head = self.build_head(css, replayer.is_some());
+    fn reuse_or_build_scene_content(self, baked: Option<&BakedSlide>) -> SceneContent {
+        let (renderer, index, slide) = (self.renderer, self.index, self.slide);
+        let room = (renderer.caption_height(index), renderer.picture_room(index));
+        let has_texts = [&slide.caption, &slide.question].map(|text| !text.html.is_empty());
+        let flags = [
+            baked.is_some(),
+            slide.asks_question(),
+            renderer.is_cover(index),
+            renderer.shows_legend(index),
+            index + 1 == renderer.deck.slides.len(),
+        ];
+        let options = (room, has_texts, flags, renderer.scene_mode);
+        let content = renderer.reuse_or_make(index, options, || self.build_scene_content(baked));
+        Arc::unwrap_or_clone(content)
+    }
+
+    fn build_scene_content(self, baked: Option<&BakedSlide>) -> SceneContent {
+        let (renderer, index) = (self.renderer, self.index);
+        let mut style_hashes = Vec::new();
+        let drawn = renderer.draw_scene(index, baked, &mut style_hashes);
 
         // An exercise has a script and data of its own.
-        let is_exercise = exercise.is_some();
-        let player = match scene {
-            Some(_) if replayer.is_some() => replayer,
-            Some(scene) if !is_exercise => renderer.prepare_player(index, scene, data),
+        let player = match self.scene {
+            Some(_) if drawn.replayer.is_some() => drawn.replayer,
+            Some(scene) if drawn.exercise.is_none() => {
+                renderer.prepare_player(index, scene, drawn.data)
+            }
             _ => None,
         };
-        let script = renderer.select_script(index, scene, player.as_ref(), is_exercise);
-
-        let content = SceneContent {
-            html,
-            description,
-            exercise,
-            play: player.and_then(|player| self.build_controls(player, casts)),
+        let bundles = match &player {
+            Some(player) => player.bundles.clone(),
+            None if drawn.exercise.is_some() => vec!["exercise"],
+            None => Vec::new(),
         };
+        SceneContent {
+            html: drawn.html,
+            description: drawn.description,
+            exercise: drawn.exercise,
+            play: player.and_then(|player| self.build_controls(player, drawn.casts)),
+            css: drawn.css,
+            style_hashes,
+            bundles,
+        }
+    }
+
+    /// Builds all variables of the template.
+    fn build_context(self, mut content: SceneContent, is_baked: bool) -> SlidePageContext<'r> {
+        let (renderer, index, scene) = (self.renderer, self.index, self.scene);
         SlidePageContext {
-            head,
-            script,
+            head: self.build_head(take(&mut content.css), is_baked),
+            script: renderer.select_script(index, &content.bundles, is_baked),
             slide: self.build_slide_context(content),
             sheet: scene.map(|scene| renderer.build_minified_print_sheet(index, scene)),
         }

@@ -49,29 +49,26 @@ impl PageRenderer<'_> {
         })
     }
 
-    /// Joins the scripts that the slide at `index` needs.
+    /// Joins the scripts that the slide at `index` needs, with the `bundles` that play its scene.
     pub(super) fn select_script(
         &self,
         index: usize,
-        scene: Option<&Scene>,
-        player: Option<&Player>,
-        is_exercise: bool,
+        bundles: &[&'static str],
+        is_baked: bool,
     ) -> Value {
+        let scene = self.scenes[index];
         let diagram = scene.and_then(|scene| Some(scene.picture.diagram()?.name()));
         let has_figure = scene.is_some_and(|scene| scene.parsed.algorithm().is_some());
 
         let mut names = Vec::from_iter(diagram);
-        if let Some(player) = player {
-            names.extend(&player.bundles);
-        } else if is_exercise {
-            names.push("exercise");
+        if !bundles.is_empty() {
+            names.extend(bundles);
         } else if text::has_only_text(&self.deck.slides[index]) && !has_figure {
             names.push(self.script_for_text());
         } else {
             names.push("reader");
         }
         // The replayer has a part for that.
-        let is_baked = player.is_some_and(|player| player.baked.is_some());
         if self.shows_progress(index) && !is_baked {
             names.push("progress");
         }

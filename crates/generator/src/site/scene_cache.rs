@@ -1,47 +1,54 @@
-//! Keeps baked slides from one build of a deck to the next.
+//! Keeps what has been made from each scene from one build of a deck to the next: its film, its
+//! pictures, its controls and its print version.
 //!
-//! Baking takes nearly half of the time of a build, and most changes are to a caption or to one
-//! scene.
+//! These parts take most of the time of a build, and most changes are to a caption or to one scene.
 //!
-//! **Invariant:** a build has the same bytes with and without it. A film depends on the table of
-//! its scene, on the results of that scene's searches, on the figures of rules, and on what
-//! `page::slide::baked` calls its surroundings. These make up its key. A change to any file
-//! other than the scenes and the table of slides empties the cache.
+//! **Invariant:** a build has the same bytes with and without it. A part depends on
+//!
+//! - the table of its scene and the results of its searches, and on those of the figures of rules;
+//! - what the deck decides for all scenes together, which is in their pictures and answers: colours,
+//!   wires, the order of answers, and the neighbours with which a layout is shared;
+//! - some facts about its slide, which the page that asks for it names.
+//!
+//! These make up its key. A change to any file other than the scenes and the table of slides empties
+//! the cache.
 
-use crate::page::slide::baked::{BakedSlides, Baking};
+use crate::page::renderer::{EarlierParts, Part};
 use crate::site::content::Content;
 use crate::site::inputs::{Inputs, is_slide_table};
 use crate::site::read::files::load_optional_file;
 use diagnostic::Diagnostics;
-use scene::Scene;
+use draw::storyboard::Storyboard;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 use toml_edit::DocumentMut;
 
 const SCENES: &str = "scenes.toml";
 
-/// The slides by the hash of their key, each with whether it was used since the last good build.
-type SlidesByKey = BTreeMap<[u8; 32], (Arc<Baking>, bool)>;
+/// The hash of all that a scene depends on.
+type SceneKey = [u8; 32];
+/// The parts by scene and description, each with whether it was used since the last good build.
+type PartsByKey = BTreeMap<(SceneKey, String), (Part, bool)>;
 
-/// The baked slides of the last build.
+/// The parts of the last build.
 #[derive(Default)]
-pub struct BakeCache {
+pub struct SceneCache {
     inputs: Arc<Inputs>,
     /// The text of each scene's table, by the name of the scene.
     tables: BTreeMap<String, String>,
-    slides: Mutex<SlidesByKey>,
+    parts: Mutex<PartsByKey>,
 }
 
-impl BakeCache {
-    /// Prepares for a build of `inputs`, and forgets the slides if any may be out of date.
+impl SceneCache {
+    /// Prepares for a build of `inputs`, and forgets the parts if any may be out of date.
     pub(super) fn set_inputs(&mut self, inputs: &Arc<Inputs>) {
         let have_same_files = || {
             list_shared_files(&self.inputs).eq(list_shared_files(inputs))
                 && self.inputs.templates == inputs.templates
         };
         if !self.lock().is_empty() && !have_same_files() {
-            self.slides = Mutex::default();
+            self.parts = Mutex::default();
         }
         if self.inputs.content.files.get(SCENES) != inputs.content.files.get(SCENES) {
             self.tables = read_scene_tables(inputs).unwrap_or_default();
@@ -49,59 +56,87 @@ impl BakeCache {
         self.inputs = Arc::clone(inputs);
     }
 
-    /// Forgets the slides that the build which has just succeeded did not need.
+    /// Forgets the parts that the build which has just succeeded did not need.
     pub(super) fn forget_unused(&mut self) {
         (self.lock()).retain(|_, (_, is_used)| std::mem::take(is_used));
     }
 
     /// Returns the cache as the pages of `content` use it.
-    pub(super) fn for_content<'c>(&'c self, content: &'c Content) -> impl BakedSlides + 'c {
+    pub(super) fn for_content<'c>(&'c self, content: &'c Content) -> impl EarlierParts + 'c {
+        let names = content.scenes.iter().map(|scene| &*scene.parsed.name);
         CacheOfContent {
             cache: self,
             content,
+            keys: names.map(|name| (name, OnceLock::new())).collect(),
         }
     }
 
-    fn lock(&self) -> MutexGuard<'_, SlidesByKey> {
-        self.slides.lock().expect("nothing panics under the lock")
+    fn lock(&self) -> MutexGuard<'_, PartsByKey> {
+        self.parts.lock().expect("nothing panics under the lock")
     }
 }
 
 struct CacheOfContent<'c> {
-    cache: &'c BakeCache,
+    cache: &'c SceneCache,
     content: &'c Content,
+    /// The key of each scene, by its name. A preview needs only one.
+    keys: BTreeMap<&'c str, OnceLock<Option<SceneKey>>>,
 }
 
-impl BakedSlides for CacheOfContent<'_> {
-    fn find_or_bake(
-        &self,
-        scene: &Scene,
-        surroundings: &str,
-        bake: &dyn Fn() -> Baking,
-    ) -> Arc<Baking> {
-        let CacheOfContent { cache, content } = self;
-        let language = content.deck.as_ref().map(|deck| &deck.settings.language);
-        let mut hash = Sha256::new_with_prefix(format!("{language:?}{surroundings}"));
-        for (other, results) in content.scenes.iter().zip(&content.scene_results) {
+impl CacheOfContent<'_> {
+    /// Returns `None` if the text of a table is not known.
+    fn compute_key(&self, storyboard: &Storyboard<'_>) -> Option<SceneKey> {
+        let (content, scene) = (self.content, storyboard.scene());
+        let language = &content.deck.as_ref()?.settings.language;
+        let answers = scene.run.as_ref().map(|run| &run.answers);
+        let variants = scene.number_variants.iter().map(|variant| &variant.picture);
+        let pictures = Vec::from_iter(variants.chain(storyboard.pictures_of_layout()));
+        let mut hash = Sha256::new();
+        hash.update(format!(
+            "{:?}",
+            (language, &content.looks, answers, pictures)
+        ));
+
+        for (index, other) in content.scenes.iter().enumerate() {
             let name = &other.parsed.name;
             if *name == scene.parsed.name || other.parsed.algorithm().is_some() {
-                let Some(table) = cache.tables.get(name) else {
-                    return Arc::new(bake());
-                };
+                let (table, results) = (
+                    self.cache.tables.get(name)?,
+                    content.scene_results.get(index),
+                );
                 hash.update(format!("{:?}", (name, table, results)));
             }
         }
-        let key = hash.finalize().into();
-
-        // Without the lock, two threads can bake at once.
-        let known = cache.lock().get(&key).map(|(slide, _)| Arc::clone(slide));
-        let slide = known.unwrap_or_else(|| Arc::new(bake()));
-        cache.lock().insert(key, (Arc::clone(&slide), true));
-        slide
+        Some(hash.finalize().into())
     }
 }
 
-/// Lists the files on which all films depend.
+impl EarlierParts for CacheOfContent<'_> {
+    fn find_or_make(
+        &self,
+        of: &Storyboard<'_>,
+        description: &str,
+        make: &dyn Fn() -> Part,
+    ) -> Part {
+        let scene_key = self.keys[&*of.scene().parsed.name].get_or_init(|| self.compute_key(of));
+        let Some(scene_key) = scene_key else {
+            return make();
+        };
+        let key = (*scene_key, description.to_string());
+
+        // Without the lock, two threads can make parts at once.
+        let known = self
+            .cache
+            .lock()
+            .get(&key)
+            .map(|(part, _)| Arc::clone(part));
+        let part = known.unwrap_or_else(make);
+        self.cache.lock().insert(key, (Arc::clone(&part), true));
+        part
+    }
+}
+
+/// Lists the files on which all parts depend.
 fn list_shared_files(inputs: &Inputs) -> impl Iterator<Item = (&String, &Vec<u8>)> {
     let files = inputs.content.files.iter();
     files.filter(|(name, _)| !is_slide_table(name) && *name != SCENES)
@@ -120,7 +155,8 @@ fn read_scene_tables(inputs: &Inputs) -> Option<BTreeMap<String, String>> {
 
 #[cfg(test)]
 mod tests {
-    use super::BakeCache;
+    use super::{Part, SceneCache};
+    use crate::page::slide::baked::Baking;
     use crate::site::{self, DeckReader, Inputs, Progress};
     use std::ops::ControlFlow;
     use std::sync::Arc;
@@ -171,7 +207,7 @@ role server
 
         let long_caption = "This caption takes room from its picture. ".repeat(5);
         let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
-        let mut cache = BakeCache::default();
+        let mut cache = SceneCache::default();
         // Each language has two films: the first two slides share one.
         for (file, old, new, n_baked) in [
             // The first build finds the cache empty.
@@ -198,8 +234,10 @@ role server
             assert!(rebuilt.all_files() == fresh.all_files(), "{new}");
 
             let after = cache.lock();
-            let is_new = |(slide, _): &&_| !before.values().any(|(old, _)| Arc::ptr_eq(old, slide));
-            assert_eq!(after.values().filter(is_new).count(), n_baked, "{new}");
+            let is_new = |part: &&Part| !before.values().any(|(old, _)| Arc::ptr_eq(old, part));
+            let parts = after.values().map(|(part, _)| part);
+            let films = parts.filter(is_new).filter(|part| part.is::<Baking>());
+            assert_eq!(films.count(), n_baked, "{new}");
         }
     }
 }
