@@ -44,7 +44,13 @@ fn compare_after_edits(name: &str, n_edits: usize) {
             continue;
         };
         let fresh = build_or_panic(&edited);
-        assert!(rebuilt.all_files() == fresh.all_files(), "{name}: {edit}");
+        assert!(
+            rebuilt.files.keys().eq(fresh.files.keys()),
+            "{name}: {edit}"
+        );
+        for (page, contents) in &fresh.files {
+            assert!(rebuilt.files[page] == *contents, "{name}/{page}: {edit}");
+        }
         deck = edited;
         n_compared += 1;
     }

@@ -91,19 +91,14 @@ impl CacheOfContent<'_> {
         let answers = scene.run.as_ref().map(|run| &run.answers);
         let variants = scene.number_variants.iter().map(|variant| &variant.picture);
         let pictures = Vec::from_iter(variants.chain(storyboard.pictures_of_layout()));
-        let mut hash = Sha256::new();
-        hash.update(format!(
-            "{:?}",
-            (language, &content.looks, answers, pictures)
-        ));
+        let decided = (language, &content.looks, answers, pictures);
+        let mut hash = Sha256::new_with_prefix(format!("{:?}", (&scene.parsed.name, decided)));
 
         for (index, other) in content.scenes.iter().enumerate() {
             let name = &other.parsed.name;
             if *name == scene.parsed.name || other.parsed.algorithm().is_some() {
-                let (table, results) = (
-                    self.cache.tables.get(name)?,
-                    content.scene_results.get(index),
-                );
+                let table = self.cache.tables.get(name)?;
+                let results = content.scene_results.get(index);
                 hash.update(format!("{:?}", (name, table, results)));
             }
         }
@@ -161,8 +156,8 @@ mod tests {
     use std::ops::ControlFlow;
     use std::sync::Arc;
 
-    const TABLE: &str =
-        "title\tsubtitle\tscene\nA deck\t\tone\nA slide\tShort.\tone\nMore\tText.\tthree\n";
+    const TABLE: &str = "title\tsubtitle\tscene\nA deck\t\tone\nA slide\tShort.\tone\n\
+                         More\tText.\tthree\nAll\t\trules\nSome\t\task\n";
     const SCENES: &str = r#"
 [scene.one]
 protocol = "ping"
@@ -175,6 +170,15 @@ cast = { client = 1, server = 3 }
 [[scene.three.story]]
 say = "It asks."
 do = "client 1"
+
+# These have the same picture, and each is in the key of the other.
+[scene.rules]
+protocol = "ping"
+rules = true
+
+[scene.ask]
+protocol = "ping"
+rules = ["client.ask"]
 "#;
     const PROTOCOL: &str = r#"
 role client outside
