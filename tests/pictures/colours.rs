@@ -414,12 +414,27 @@ fn an_animated_message_travels_as_a_token_along_its_wire() {
     assert_eq!(svg.matches("class=\"wire\"").count(), 2);
     assert!(!svg.contains("class=\"connection\""));
 
+    let xs = list_positions_of_first_message(&svg);
+    assert!(xs.is_sorted() && xs.first() < xs.last(), "{xs:?}");
+}
+
+fn list_positions_of_first_message(svg: &str) -> Vec<i32> {
     let (_, steps) = svg.split_once("@keyframes m0{").expect("a message moves");
     let (steps, _) = steps.split_once("}}").expect("they end");
     let places = steps.split("translate(").skip(1);
     let xs = places.filter_map(|it| it.split_once("px")?.0.parse().ok());
-    let xs: Vec<i32> = xs.collect();
-    assert!(xs.is_sorted() && xs.first() < xs.last(), "{xs:?}");
+    xs.collect()
+}
+
+#[test]
+fn an_animated_message_that_is_dropped_gets_only_halfway() {
+    let [delivered, dropped] = ["", "drop "].map(|verb| {
+        let story = format!("story = [{{ say = \"Go.\", do = \"{verb}a > b: hi\" }}]");
+        let scene = format!("[scene.a]\ncast = {{ a = 1, b = 1 }}\n{story}");
+        let xs = list_positions_of_first_message(&animate(&make_deck(KITCHEN, &scene, "")));
+        xs[xs.len() - 1] - xs[0]
+    });
+    assert!(0 < dropped && 3 * dropped < 2 * delivered, "{dropped}");
 }
 
 #[test]

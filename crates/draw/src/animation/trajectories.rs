@@ -51,7 +51,7 @@ pub(super) fn plan_trajectories(
     let mut reservations = Vec::new();
     for trip in list_trips(picture, play) {
         let wire = route_trip(&trip, play, frames, layout);
-        let token_waypoints = list_waypoints(&trip.interval, |percent| point_at(&wire, percent));
+        let token_waypoints = list_waypoints(&trip, |percent| point_at(&wire, percent));
         let label_waypoints = plan_label(&trip, &wire, layout, slots, &mut reservations);
         trajectories.push(Trajectory {
             flight: trip.flight,
@@ -69,6 +69,8 @@ struct MessageTrip {
     flight: Flight,
     interval: Range<u32>,
     is_lost: bool,
+    /// How far along its wire it gets. A message that is dropped must not seem to arrive.
+    reach_percent: i32,
 }
 
 /// The area that a moving label sweeps.
@@ -88,11 +90,13 @@ fn list_trips(picture: &Picture, play: &Play) -> Vec<MessageTrip> {
         let end = ends.get(&envelope.id);
         let end_ms = end.map_or(NEVER_MS, |end| end.time_ms);
         let is_lost = end.is_some_and(|end| end.is_lost);
+        let is_dropped = end.is_some_and(|end| end.is_dropped);
         if let Some(flight) = envelope_to_flight(picture, play, &envelope, FlightStatus::InFlight) {
             trips.push(MessageTrip {
                 flight,
                 interval: sent_ms..end_ms,
                 is_lost,
+                reach_percent: if is_dropped { 50 } else { 100 },
             });
         }
     }
@@ -145,7 +149,7 @@ fn plan_label(
     let slot = slots.find_label(wire, size)?;
 
     // The label follows its token only along the part of the wire where it has room.
-    let waypoints = list_waypoints(&trip.interval, |percent| {
+    let waypoints = list_waypoints(trip, |percent| {
         let on_wire = point_at(wire, percent.clamp(slot.start, slot.end));
         on_wire + slot.area.centre()
     });
@@ -168,9 +172,10 @@ fn plan_label(
     Some(waypoints)
 }
 
-/// Lists the waypoints of a message, which covers half of its wire at the start of `interval` and
+/// Lists the waypoints of a message, which covers half of its wire at the start of its trip and
 /// the other half at the end. `position_at` maps a percentage of the wire to a position.
-fn list_waypoints(interval: &Range<u32>, position_at: impl Fn(i32) -> Point) -> Vec<Waypoint> {
+fn list_waypoints(trip: &MessageTrip, position_at: impl Fn(i32) -> Point) -> Vec<Waypoint> {
+    let interval = &trip.interval;
     let half_ms = TRAVEL_MS.min(interval.end - interval.start) / 2;
     let duration_ms = |n_steps: u32| half_ms * n_steps / STEPS_PER_HALF;
     let percent = |n_steps: u32| i32::try_from(100 * n_steps / (2 * STEPS_PER_HALF)).unwrap_or(0);
@@ -181,7 +186,7 @@ fn list_waypoints(interval: &Range<u32>, position_at: impl Fn(i32) -> Point) -> 
     });
     let second_half = (0..=STEPS_PER_HALF).rev().map(|n_steps_left| Waypoint {
         time_ms: interval.end - duration_ms(n_steps_left),
-        position: position_at(100 - percent(n_steps_left)),
+        position: position_at(trip.reach_percent.min(100 - percent(n_steps_left))),
     });
     first_half.chain(second_half).collect()
 }

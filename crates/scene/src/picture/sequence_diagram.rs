@@ -204,6 +204,8 @@ pub struct MessageOutcome {
     pub time_ms: u32,
     /// Whether it gets lost.
     pub is_lost: bool,
+    /// Whether that happens on its way, rather than at a partition or at a crashed receiver.
+    pub is_dropped: bool,
 }
 
 /// The outcomes of the messages of a story.
@@ -214,14 +216,13 @@ pub fn message_arrivals_and_losses(play: &Play) -> MessageOutcomes {
     let mut ends = BTreeMap::new();
 
     for event in play.story().events() {
-        let is_end = matches!(
-            event.step,
-            Step::Deliver(_) | Step::MessageFault(Fault::Drop, _)
-        );
+        let is_dropped = matches!(event.step, Step::MessageFault(Fault::Drop, _));
+        let is_end = is_dropped || matches!(event.step, Step::Deliver(_));
         if is_end && let Some(envelope) = &event.outcome.envelope {
             let end = MessageOutcome {
                 time_ms: event.time_ms,
                 is_lost: event.outcome.lost,
+                is_dropped,
             };
             ends.entry(envelope.id).or_insert(end);
         }
