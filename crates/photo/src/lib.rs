@@ -27,9 +27,10 @@ const SHORT_SIDE_MIN: f64 = 1_200.0;
 /// The quality of the result, from 1 to 100.
 const QUALITY: u8 = 85;
 
-/// Returns whether [`scale_down`] applies to a JPEG with this width and height.
-pub fn should_scale_down(size: (usize, usize)) -> bool {
-    choose_size(size).is_some()
+/// Returns whether [`scale_down`] applies to a JPEG with this width and height, as far as its header
+/// tells.
+pub fn should_scale_down(jpeg: &[u8], size: (usize, usize)) -> bool {
+    choose_size(size).is_some() && open_decoder(jpeg, size).is_some()
 }
 
 fn choose_size((width, height): (usize, usize)) -> Option<(usize, usize)> {
@@ -49,22 +50,7 @@ fn choose_size((width, height): (usize, usize)) -> Option<(usize, usize)> {
 /// press, which browsers convert in different ways, or it would only grow.
 pub fn scale_down(jpeg: &[u8], size: (usize, usize), orientation: u8) -> Option<Vec<u8>> {
     let (width, height) = choose_size(size)?;
-    let options = DecoderOptions::default()
-        .set_use_unsafe(false)
-        .set_strict_mode(true)
-        .set_max_width(size.0)
-        .set_max_height(size.1);
-    let mut decoder = JpegDecoder::new_with_options(ZCursor::new(jpeg), options);
-    decoder.decode_headers().ok()?;
-    let colour_space = decoder.input_colorspace()?;
-    let colour_type = match colour_space {
-        ColorSpace::YCbCr => ColorType::Ycbcr,
-        ColorSpace::RGB => ColorType::Rgb,
-        ColorSpace::Luma => ColorType::Luma,
-        _ => return None,
-    };
-    decoder.set_options(options.jpeg_set_out_colorspace(colour_space));
-
+    let (mut decoder, colour_type) = open_decoder(jpeg, size)?;
     let scaled = resample(&decoder.decode().ok()?, size, (width, height))?;
     let (upright, (width, height)) = turn_upright(scaled, (width, height), orientation);
 
@@ -83,6 +69,29 @@ pub fn scale_down(jpeg: &[u8], size: (usize, usize), orientation: u8) -> Option<
     let (width, height) = (width.try_into().ok()?, height.try_into().ok()?);
     encoder.encode(&upright, width, height, colour_type).ok()?;
     (file.len() < jpeg.len()).then_some(file)
+}
+
+/// Reads the header, and returns a decoder that leaves the colours as they are, with their type.
+fn open_decoder(
+    jpeg: &[u8],
+    size: (usize, usize),
+) -> Option<(JpegDecoder<ZCursor<&[u8]>>, ColorType)> {
+    let options = DecoderOptions::default()
+        .set_use_unsafe(false)
+        .set_strict_mode(true)
+        .set_max_width(size.0)
+        .set_max_height(size.1);
+    let mut decoder = JpegDecoder::new_with_options(ZCursor::new(jpeg), options);
+    decoder.decode_headers().ok()?;
+    let colour_space = decoder.input_colorspace()?;
+    let colour_type = match colour_space {
+        ColorSpace::YCbCr => ColorType::Ycbcr,
+        ColorSpace::RGB => ColorType::Rgb,
+        ColorSpace::Luma => ColorType::Luma,
+        _ => return None,
+    };
+    decoder.set_options(options.jpeg_set_out_colorspace(colour_space));
+    Some((decoder, colour_type))
 }
 
 /// Resamples pixels that have one byte each, or three.
@@ -130,7 +139,7 @@ fn turn_upright(
 #[cfg(test)]
 mod tests {
     use super::{ColorType, Encoder, JpegDecoder, VERSION, ZCursor};
-    use super::{choose_size, scale_down, turn_upright};
+    use super::{choose_size, scale_down, should_scale_down, turn_upright};
 
     const SIZE: (usize, usize) = (3_280, 2_460);
 
@@ -195,6 +204,7 @@ mod tests {
         assert!(scale_down(&grey, SIZE, 1).is_some());
         assert!(scale_down(&grey[..grey.len() / 2], SIZE, 1).is_none());
         let press = encode_photo(ColorType::Cmyk, |x| vec![x as u8; 4]);
+        assert!(should_scale_down(&grey, SIZE) && !should_scale_down(&press, SIZE));
         assert!(scale_down(&press, SIZE, 1).is_none());
     }
 }

@@ -263,8 +263,9 @@ fn prepare_raster(path: &str, bytes: &[u8]) -> Option<Image> {
     let stripped = strip_metadata(bytes)?;
     let stored_size = (header.width, header.height);
     let is_large = stripped.len() > SMALL_BYTES_MAX;
-    let is_scaled =
-        is_large && header.media_subtype == "jpeg" && photo::should_scale_down(stored_size);
+    let is_scaled = is_large
+        && header.media_subtype == "jpeg"
+        && photo::should_scale_down(&stripped, stored_size);
 
     let id = is_large.then(|| {
         let version = if is_scaled { photo::VERSION } else { 0 };
