@@ -70,10 +70,16 @@ function bestLayout(slide, room) {
   const words = `${slide.text.textContent}`.trim().split(/\s+/).length;
   const sizes = sizesOf(slide).slice(words <= FEW_WORDS ? 1 : 2);
   const least = sizes[sizes.length - 1];
+  const bestAt = (/** @type {number} */ size) =>
+    layouts(slide, size, room).sort((one, other) => worth(other) - worth(one))[0];
+
+  // Text does not shrink for an area that the images cannot get, as on a side of a wide slide.
+  const reachable = areaOf(bestAt(least)?.images ?? []);
+  const usual = IMAGES_LEAST * areaOf(alone);
+  const wanted = Math.min(usual, Math.max(reachable, usual / 4));
   for (const size of sizes) {
-    const [best] = layouts(slide, size, room).sort((one, other) => worth(other) - worth(one));
-    const part = size > least ? IMAGES_LEAST : IMAGES_LEAST / 4;
-    if (best && areaOf(best.images) >= part * areaOf(alone)) return best;
+    const best = bestAt(size);
+    if (best && areaOf(best.images) >= wanted) return best;
   }
   const images = sized(slide, { width: room.width, height: room.height / 2 });
   return { room: "long", size: least, images };

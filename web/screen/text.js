@@ -19,16 +19,21 @@ export const isBlock = (node) => node instanceof Element && node.matches(BLOCKS)
 export function prepareTexts() {
   for (const block of findAll(":is(.caption, .caption :is(p, div, li, blockquote))")) {
     const children = [...block.childNodes];
-    if (!children.some(isBlock)) continue;
+    // A line in PowerPoint is never as high as an image, so the next one needs a box of its own.
+    const hasImage = block.querySelector(":scope > .sized");
+    const endsLine = (/** @type {Node} */ child) =>
+      isBlock(child) || hasImage && child.nodeName === "BR";
+    if (!children.some(endsLine)) continue;
     let line = null;
     for (const child of children) {
-      if (isBlock(child)) line = null;
+      if (endsLine(child)) line = null;
       else if (line) line.append(child);
       else if (child.textContent.trim() || child instanceof Element && !child.matches("br")) {
         line = block.insertBefore(make("div", {}), child);
         line.append(child);
       }
     }
+    if (hasImage) for (const lineBreak of findAll(":scope > br", block)) lineBreak.remove();
   }
 
   // Tab stops would differ in PowerPoint.

@@ -172,9 +172,40 @@ pub async fn images_fit_the_handout_on_a_phone(browser: &mut Browser) {
     browser.open(&page).await;
     let fits = "document.documentElement.scrollWidth <= innerWidth";
     assert_eq!(browser.eval(fits).await, json!(true));
-    let indents = "[...document.querySelectorAll('h1')].map(it => getComputedStyle(it).padding)";
+    let indents =
+        "[...document.querySelectorAll('.sheet > h1')].map(it => getComputedStyle(it).padding)";
     let n_indents = format!("new Set({indents}).size");
     assert_eq!(browser.eval(&n_indents).await, json!(1));
+}
+
+/// Smaller text would not make an image on a chosen side any larger.
+pub async fn text_beside_a_wide_image_keeps_its_size(browser: &mut Browser) {
+    let deck = create_photo_deck([encode_photo([900, 300], true, 90)]);
+    let table = "title\tsubtitle\nA\tB\nC\t![right: a](1.jpg)<br>Text\n";
+    fs::write(deck.path().join("content/slides.tsv"), table).expect("it can be written");
+    assert!(run_synod(deck.path(), &["build"]).status.success());
+    browser.set_viewport(1280, 720).await;
+    let size = "document.querySelector('[data-room=right]').style.getPropertyValue('--size')";
+    for page in ["2.html", "print.html#slides"] {
+        browser
+            .open(&file_url(&deck.path().join("dist"), page))
+            .await;
+        let is_large = browser.eval(&format!("parseFloat({size}) > 26")).await;
+        assert_eq!(is_large, json!(true), "{page}");
+    }
+}
+
+pub async fn images_without_text_stand_in_pairs_in_the_handout(browser: &mut Browser) {
+    let deck = create_photo_deck([encode_photo([640, 480], true, 90)]);
+    let table = "title\tsubtitle\nA\tB\nC\t![a](1.jpg) ![b](1.jpg)\n";
+    fs::write(deck.path().join("content/slides.tsv"), table).expect("it can be written");
+    assert!(run_synod(deck.path(), &["build"]).status.success());
+    browser.set_viewport(1280, 720).await;
+    browser
+        .open(&file_url(&deck.path().join("dist"), "print.html"))
+        .await;
+    let n_rows = "new Set([...document.images].map(image => image.y)).size";
+    assert_eq!(browser.eval(n_rows).await, json!(1));
 }
 
 const LIST: &str = "- The first point<br>- The second point<br>- The third point";

@@ -110,9 +110,26 @@ fn placeholder_text(slide: &str, kind: &str) -> String {
 /// Returns the first value of an attribute in the placeholder for the text of a slide.
 fn number_in_body(slide: &str, attribute: &str) -> i64 {
     let (_, shape) = slide.split_once("<p:ph type=\"body\"").expect("it has one");
-    let (_, rest) = (shape.split_once(&format!(" {attribute}=\""))).expect("it has one");
+    first_number(shape, attribute)
+}
+
+fn first_number(xml: &str, attribute: &str) -> i64 {
+    let (_, rest) = (xml.split_once(&format!(" {attribute}=\""))).expect("it has one");
     let number = rest.split('"').next().and_then(|it| it.parse().ok());
     number.expect("it is a number")
+}
+
+pub async fn text_below_an_image_is_not_behind_it(_: &mut Browser) {
+    let slides = "title\tsubtitle\nA\tB\nC\t![300px: a box](box.svg)<br>Below\n";
+    let project = create_project(&[("slides.tsv", slides), ("box.svg", DRAWING)]);
+    run_synod(&project, "pptx deck.pptx");
+    let slide = slide(&read_parts(&project.path().join("deck.pptx")), 2);
+    assert_eq!(placeholder_text(&slide, "body"), "Below|");
+
+    let (_, picture) = slide.split_once("<p:pic>").expect("it has one");
+    let (_, frame) = picture.split_once("<a:xfrm").expect("it has one");
+    let bottom = first_number(frame, "y") + first_number(frame, "cy");
+    assert!(number_in_body(&slide, "y") >= bottom);
 }
 
 /// Sizes, places and accents are chosen as on the screen.
