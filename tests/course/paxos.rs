@@ -32,7 +32,9 @@ fn slides_with(site: &Site, html: &str) -> Vec<u32> {
 
 #[test]
 fn its_own_table_plays_the_reasons_and_bakes_all_but_the_two_large_demos() {
-    let site = build_without_warnings(&read_lesson());
+    let mut lesson = read_lesson();
+    lesson.extras.advice = true;
+    let site = build_without_warnings(&lesson);
     assert_eq!(slides_with(&site, "id=\"scene\""), [22, 23]);
     let baked = Vec::from_iter((1..=21).filter(|state| *state != 10));
     assert_eq!(slides_with(&site, "id=\"film\""), baked);
