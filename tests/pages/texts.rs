@@ -367,3 +367,15 @@ fn no_number_of_warnings_drops_a_slide() {
     let site = build_or_panic(&deck_with_image(&[pauses.as_str(); 22], ""));
     assert!(site.files.contains_key("21.html"));
 }
+
+#[test]
+fn a_link_to_a_scene_gets_no_warning_while_the_scenes_have_an_error() {
+    let (_, messages) = try_build(&deck_with_image(
+        &["See [it](pay)."],
+        "[scene.pay]\nslides = [",
+    ));
+    assert!(
+        messages.contains("error") && !messages.contains("warning"),
+        "{messages}"
+    );
+}

@@ -409,6 +409,8 @@ fn check_link_target(input: &mut Input<'_>, target: &str, range: Range<usize>) -
              your host or course page, and link to its address there",
         ),
         None => (format!("`{target}` is not a page of this deck"), LINK_HELP),
+        // It may name a scene that an error has left out.
+        Some(LinkTarget::Unknown) if !input.context.roles.is_complete => return true,
         Some(LinkTarget::Unknown) => {
             let message = format!("there is no slide `{target}`, so this link is shown as text");
             input.report_warning(range, message, LINK_HELP);
