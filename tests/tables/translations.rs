@@ -3,7 +3,8 @@
 use std::fs;
 use std::path::Path;
 use support::command::{run_synod, stdout_and_stderr};
-use support::deck::{make_inputs, try_build};
+use support::deck::{build_or_panic, make_inputs, try_build};
+use synod::verify::SearchMode;
 use tempfile::TempDir;
 
 const SCENES: &str = "[scene.pay]\nprotocol = \"pay\"\ncast = { client = 1, server = 1 }\n\
@@ -275,6 +276,27 @@ fn the_translation_of_a_hidden_slide_is_still_needed() {
     let slides = "title\tsubtitle\tscene\thidden\nOne\t\tpay\t\nTwo\tLater.\t\t1\n";
     let messages = build_with_translation(slides, "Two\tZwei\nLater.\tSpäter.\nGone\tWeg\n").1;
     assert_eq!(messages.matches("is no longer in").count(), 1, "{messages}");
+}
+
+/// Otherwise `synod watch` would wait for them for ever, and call every export a draft.
+#[test]
+fn the_searches_that_only_a_translation_needs_are_kept() {
+    let scenes = "[scene.pay]\nprotocol = \"pay\"\ncast = { client = 1, server = 1 }\n\
+                  drive = \"network\"\nstart = [\"client 1\"]\n";
+    let mut deck = make_inputs(b"title\tsubtitle\tscene\nOne\t\tpay\n", scenes);
+    let protocol = format!("{PROTOCOL}invariant once\n    all s in servers: s.paid <= 1\n");
+    let translation = "text\ttranslation\na coin\teine Münze\n";
+    let files = &mut deck.content.files;
+    files.insert("protocols/pay.protocol".into(), protocol.into());
+    deck.searches = SearchMode::Run;
+    let n_original = build_or_panic(&deck).checks.lines().count();
+
+    let files = &mut deck.content.files;
+    files.insert("translations/de.tsv".into(), translation.into());
+    deck.checks = build_or_panic(&deck).checks;
+    assert_eq!(deck.checks.lines().count(), n_original + 1);
+    deck.searches = SearchMode::CachedOnly;
+    assert_eq!(build_or_panic(&deck).translations["de"].unsearched, 0);
 }
 
 /// Builds a deck with these rows in its German translation. Returns the first German page and the

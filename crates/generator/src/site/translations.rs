@@ -14,6 +14,7 @@ use deck::image::IMAGES_FOLDER;
 use diagnostic::{Diagnostics, Severity, Source, has_errors};
 use std::ops::ControlFlow;
 use table::translation::Translation;
+use verify::cache::ResultCache;
 
 /// The language in which a deck is being built.
 #[derive(Clone, Copy)]
@@ -49,8 +50,9 @@ pub(super) fn in_each_language(
         return Some(site);
     }
 
-    // Translations reuse the search results.
-    let reader = reader.with_checks(site.checks.clone());
+    // Translations reuse the search results. They need their own only for a scene that starts with
+    // a message in flight, because its label is in the key.
+    let reader = reader.with_checks(join_search_results(&inputs.checks, &site.checks));
     let folder = format!("{}/{TRANSLATIONS_DIR}", inputs.content.name);
 
     for language in languages {
@@ -75,11 +77,19 @@ pub(super) fn in_each_language(
                 || diagnostic.place.source.path.starts_with(&folder)
         }));
         let mut translated = translated?;
+        site.checks = join_search_results(&site.checks, &translated.checks);
         let is_image = |path: &String, _: &mut _| path.starts_with(IMAGES_FOLDER);
         site.files.extend(translated.files.extract_if(.., is_image));
         site.translations.insert(language.to_string(), translated);
     }
     Some(site)
+}
+
+/// Joins two texts in the format of `.checks`.
+fn join_search_results(one: &str, other: &str) -> String {
+    let mut cache = ResultCache::read(one);
+    cache.facts.extend(ResultCache::read(other).facts);
+    cache.write()
 }
 
 /// Returns links to the deck in each language except the one being built.
