@@ -22,6 +22,8 @@ const THREADS_MAX: usize = 4;
 pub const FILE_BYTES_MAX: usize = 25 << 20;
 /// How many images a warning names.
 const NAMED_IMAGES_MAX: usize = 3;
+/// Shrinking images is no remedy if they have less than this part of a file's size.
+const IMAGE_SHARE_DIVISOR: usize = 5;
 
 /// Scales down the photos that the files of a site show, and says so. The files would do that by
 /// themselves, but silently, one at a time, and even if the output folder has the result.
@@ -77,8 +79,12 @@ pub fn describe_large_file(site: &Site, path: &Path, file: &[u8]) -> String {
 
     let describe = |it: &&Image| format!("`{}` ({})", it.path, format_size(it.bytes().len()));
     let largest = Vec::from_iter(images.iter().take(NAMED_IMAGES_MAX).map(describe)).join(", ");
+    let n_image_bytes: usize = images.iter().map(|image| image.bytes().len()).sum();
     let remedy = match images.len() {
         0 => "split the deck".to_string(),
+        _ if n_image_bytes < file.len() / IMAGE_SHARE_DIVISOR => {
+            format!("split the deck, because its images are small: the largest are {largest}")
+        }
         1..=NAMED_IMAGES_MAX => format!("shrink {largest}"),
         n_images => format!("shrink its {n_images} images, of which the largest are {largest}"),
     };
@@ -97,4 +103,21 @@ fn is_embedded_in(image: &Image, page: &[u8]) -> bool {
 
 fn format_size(n_bytes: usize) -> String {
     format!("{:.1} MiB", n_bytes as f64 / f64::from(1 << 20))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Image, Path, Site, describe_large_file};
+
+    #[test]
+    fn a_small_image_is_not_blamed_for_a_large_archive() {
+        let drawing = b"<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 4 3'/>";
+        let files = [("a.svg".to_string(), drawing.to_vec())].into();
+        let site = Site {
+            images: Vec::from_iter(Image::load("a.svg", &files).ok()),
+            ..Site::default()
+        };
+        let warning = describe_large_file(&site, Path::new("a.zip"), &[0; 10_000]);
+        assert!(warning.contains("split the deck, because"), "{warning}");
+    }
 }
