@@ -35,11 +35,11 @@ const sheets = () =>
   findAll(".sheet:not(.cover, .opening, .run, .diagram)")
     .filter((sheet) => !find(":scope > svg, :scope > .algorithm", sheet));
 
-/** Arranges them as on the screen. */
-function arrangeSheets() {
+/** Arranges some of them as on the screen. @param {HTMLElement[]} chosen */
+function arrangeSheets(chosen) {
   // Several slides per sheet are the same slides, made smaller by the style.
   document.body.dataset.print = "slides";
-  for (const sheet of sheets()) {
+  for (const sheet of chosen) {
     const text = find(":scope > .caption", sheet) || make("div", {});
     arrange(sheet, text, () => roomOn(sheet));
     if (narrowDiagrams(sheet)) arrange(sheet, text, () => roomOn(sheet));
@@ -107,7 +107,10 @@ function show() {
 
   restoreSheets();
   if (value === "quiz") removeAnswers();
-  arrangeSheets();
+  // Each sheet takes a layout of the whole document, and plain text that flows needs none.
+  const needsSizes = (/** @type {HTMLElement} */ sheet) =>
+    value !== "all" || find("img, math, table, pre, .mermaid", sheet);
+  arrangeSheets(sheets().filter(needsSizes));
   if (value === "all") {
     delete document.body.dataset.print;
     for (const sheet of sheets()) {

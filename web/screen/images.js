@@ -49,7 +49,8 @@ function filesOf(image, size) {
 
   // Not every program turns a photo as its Exif data says, and older ones read no WebP or AVIF.
   const isJpeg = src.startsWith("data:image/jpeg");
-  const isKept = isJpeg ? !decode(src).includes("Exif\0") : /^data:image\/(png|gif)/.test(src);
+  const isKept = /^data:image\/(jpeg|png|gif)/.test(src)
+    && !decode(src).includes(isJpeg ? "Exif\0" : "eXIf");
   const type = isJpeg ? "image/jpeg" : "image/png";
   return { image: addImage(isKept ? src : rasterize(image, [naturalWidth, naturalHeight], type)) };
 }

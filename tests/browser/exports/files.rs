@@ -195,17 +195,20 @@ pub async fn text_beside_a_wide_image_keeps_its_size(browser: &mut Browser) {
     }
 }
 
-pub async fn images_without_text_stand_in_pairs_in_the_handout(browser: &mut Browser) {
+pub async fn images_keep_their_places_in_the_handout(browser: &mut Browser) {
     let deck = create_photo_deck([encode_photo([640, 480], true, 90)]);
-    let table = "title\tsubtitle\nA\tB\nC\t![a](1.jpg) ![b](1.jpg)\n";
+    let table = "title\tsubtitle\nA\tB\nC\t![a](1.jpg) ![b](1.jpg)\n\
+                 D\t![right: a](1.jpg)<br>Text\n";
     fs::write(deck.path().join("content/slides.tsv"), table).expect("it can be written");
     assert!(run_synod(deck.path(), &["build"]).status.success());
     browser.set_viewport(1280, 720).await;
     browser
         .open(&file_url(&deck.path().join("dist"), "print.html"))
         .await;
-    let n_rows = "new Set([...document.images].map(image => image.y)).size";
-    assert_eq!(browser.eval(n_rows).await, json!(1));
+    let are_in_one_row = "document.images[0].y === document.images[1].y";
+    assert_eq!(browser.eval(are_in_one_row).await, json!(true));
+    let is_on_the_right = "document.images[2].x > innerWidth / 2";
+    assert_eq!(browser.eval(is_on_the_right).await, json!(true));
 }
 
 const LIST: &str = "- The first point<br>- The second point<br>- The third point";

@@ -119,6 +119,34 @@ fn first_number(xml: &str, attribute: &str) -> i64 {
     number.expect("it is a number")
 }
 
+pub async fn turned_png_is_exported_upright(_: &mut Browser) {
+    let mut info = png::Info::with_size(40, 20);
+    let turned = b"MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0\0\0\0\0";
+    info.exif_metadata = Some(turned[..].into());
+    let project = create_project(&[("slides.tsv", "title\tsubtitle\nA\t![a](a.png)\n")]);
+    let file = File::create(project.path().join("content/a.png")).expect("it can be written");
+    let encoder = png::Encoder::with_info(file, info).expect("it is valid");
+    let mut writer = encoder.write_header().expect("it can be written");
+    writer
+        .write_image_data(&[0; 800])
+        .expect("it has that size");
+    writer.finish().expect("it can be written");
+
+    run_synod(&project, "pptx deck.pptx");
+    let file = File::open(project.path().join("deck.pptx")).expect("it was written");
+    let mut archive = zip::ZipArchive::new(file).expect("it is an archive");
+    let name = read_parts(&project.path().join("deck.pptx"))
+        .into_keys()
+        .find(|name| name.starts_with("ppt/media/"));
+    let mut picture = archive
+        .by_name(&name.expect("it has one"))
+        .expect("it is whole");
+    let mut bytes = Vec::new();
+    picture.read_to_end(&mut bytes).expect("it is whole");
+    let picture = image::load_from_memory(&bytes).expect("it is an image");
+    assert_eq!((picture.width(), picture.height()), (20, 40));
+}
+
 pub async fn text_below_an_image_is_not_behind_it(_: &mut Browser) {
     let slides = "title\tsubtitle\nA\tB\nC\t![300px: a box](box.svg)<br>Below\n";
     let project = create_project(&[("slides.tsv", slides), ("box.svg", DRAWING)]);
