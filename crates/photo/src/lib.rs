@@ -27,8 +27,8 @@ const SHORT_SIDE_MIN: f64 = 1_200.0;
 /// The quality of the result, from 1 to 100.
 const QUALITY: u8 = 85;
 
-/// Returns whether [`scale_down`] applies to a JPEG with this width and height, as far as its header
-/// tells.
+/// Returns whether [`scale_down`] applies to a JPEG with this width and height, as far as its
+/// header tells.
 pub fn should_scale_down(jpeg: &[u8], size: (usize, usize)) -> bool {
     choose_size(size).is_some() && open_decoder(jpeg, size).is_some()
 }

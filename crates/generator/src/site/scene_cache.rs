@@ -6,12 +6,12 @@
 //! **Invariant:** a build has the same bytes with and without it. A part depends on
 //!
 //! - the table of its scene and the results of its searches, and on those of the figures of rules;
-//! - what the deck decides for all scenes together, which is in their pictures and answers: colours,
-//!   wires, the order of answers, and the neighbours with which a layout is shared;
+//! - what the deck decides for all scenes together, which is in their pictures and answers:
+//!   colours, wires, the order of answers, and the neighbours with which a layout is shared;
 //! - some facts about its slide, which the page that asks for it names.
 //!
-//! These make up its key. A change to any file other than the scenes and the table of slides empties
-//! the cache.
+//! These make up its key. A change to any file other than the scenes and the table of slides
+//! empties the cache.
 
 use crate::page::renderer::{EarlierParts, Part};
 use crate::site::content::Content;
