@@ -37,7 +37,7 @@
     let pinned = null;
     for (const around of above(element)) {
       const { position, overflow } = getComputedStyle(around);
-      if (/sticky|fixed/.test(position)) pinned = around;
+      if (/sticky|fixed/.test(position)) pinned ??= around;
       if (around === element || overflow === "visible" || around === document.body) continue;
       if (around instanceof SVGElement && !(around instanceof SVGSVGElement)) continue;
       const frame = around.getBoundingClientRect();

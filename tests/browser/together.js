@@ -18,7 +18,9 @@
   const mayScroll = !find(".under.running") || said.textContent.trim().split(/\s+/).length > 30;
   const isLong = mayScroll && place.matches("[data-scrolls], [data-overflows] > *");
   const [words, bar, picture] = [isLong ? place : range, find(".controls"), find("svg.stage")].map((one) => one.getBoundingClientRect());
-  if (words.top < -1 || words.bottom > bar.top + 1 || words.left < -1 || words.right > innerWidth + 1) {
+  // The page lets its box cut this much of the space below the last line: see `reader/text_box.js`.
+  const slack = 3;
+  if (words.top < -1 || words.bottom > bar.top + slack || words.left < -1 || words.right > innerWidth + 1) {
     faults.push(`the sentence is at ${Math.round(words.top)} to ${Math.round(words.bottom)}, and the visible part ends at ${Math.round(bar.top)}`);
   }
   // Whose values have just changed.

@@ -25,8 +25,8 @@ pub async fn links_and_keys_reach_every_slide(browser: &mut Browser) {
         if nth < last {
             for _ in 0..count_beats(browser).await {
                 browser.click("nav a[rel=next]").await;
+                browser.play_until(RESTS).await;
             }
-            browser.play_until(RESTS).await;
             browser.click("nav a[rel=next]").await;
         }
     }
@@ -60,8 +60,8 @@ pub async fn links_and_keys_reach_every_slide(browser: &mut Browser) {
         let key = on[nth % on.len()].to_string();
         for _ in current_beat(browser).await..count_beats(browser).await {
             browser.press_keys(&key).await;
+            browser.play_until(RESTS).await;
         }
-        browser.play_until(RESTS).await;
         browser.press_keys(&key).await;
         browser.wait_for_slide(row.state).await;
     }

@@ -193,9 +193,10 @@ pub async fn assert_slide_fits_small_screens(browser: &Browser, name: &str) {
 }
 
 /// Lists controls that are too small for a finger.
+/// The smallest phones have narrower buttons on purpose; see `playing.css`.
 const SMALL_TOUCH_TARGETS: &str = "[...document.querySelectorAll('nav a, button, .tools a')]
   .filter((control) => control.getClientRects().length)
-  .filter((control) => { const box = control.getBoundingClientRect(); return box.width < 44 || box.height < 44; })
+  .filter((control) => { const box = control.getBoundingClientRect(); return box.width < (innerWidth > 352 ? 44 : 40) || box.height < 44; })
   .map((control) => control.textContent)";
 
 /// Builds a deck with five variants of each cast. Returns its folder and the number of slides.
