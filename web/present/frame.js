@@ -135,7 +135,7 @@ Object.assign(WINDOW, {
   addFrame(src) {
     const model = find("#slide");
     const frame = Object.assign(model.cloneNode(), { src, className: "" });
-    for (const name of ["id", "data-loaded"]) frame.removeAttribute(name);
+    for (const name of ["id", "data-loaded", "data-failed"]) frame.removeAttribute(name);
     return model.parentNode.appendChild(frame);
   },
   isPage,

@@ -38,9 +38,11 @@ export const isHosted = self.origin.startsWith("http");
 /**
  * Whether a frame has the browser's error page, because the host has forbidden the frame or has not
  * answered. On the disk and in a sandbox, no page can look into another, and nothing is forbidden.
+ * Firefox leaves a frame blank that a policy forbids, so loading.js marks that as failed.
  * @param {HTMLIFrameElement} frame
  */
-export const isRefused = (frame) => isHosted && !frame.contentDocument;
+export const isRefused = (frame) =>
+  isHosted && (!frame.contentDocument || "failed" in frame.dataset);
 
 /** The page of the next slide, or else an empty text. */
 export function nextPage() {

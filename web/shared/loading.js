@@ -37,6 +37,7 @@ export const isVisible = (address) => has(visible, address);
 function addFrame(address) {
   const frame = WINDOW.addFrame(address);
   frame.onload = () => (frame.dataset.loaded = "");
+  frame.onerror = () => (frame.dataset.failed = "");
   return frame;
 }
 
