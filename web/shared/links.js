@@ -38,7 +38,7 @@ export const isHosted = self.origin.startsWith("http");
 /**
  * Whether a frame has the browser's error page, because the host has forbidden the frame or has not
  * answered. On the disk and in a sandbox, no page can look into another, and nothing is forbidden.
- * Firefox leaves a frame blank that a policy forbids, so loading.js marks that as failed.
+ * Firefox and WebKit may leave the frame blank instead, which loading.js marks as failed.
  * @param {HTMLIFrameElement} frame
  */
 export const isRefused = (frame) =>

@@ -11,6 +11,8 @@ import { find, make } from "./make.js";
 import { word } from "./words.js";
 
 const POLL_MS = 100;
+/** How long a frame may be blank before that is worth a look. */
+const BLANK_MS = 1500;
 
 /** @type {HTMLIFrameElement | undefined} */
 let visible;
@@ -25,6 +27,8 @@ let hasPolicy = false;
 
 addEventListener("securitypolicyviolation", ({ effectiveDirective }) => {
   hasPolicy ||= /^(frame|connect)-src/.test(effectiveDirective);
+  if (!effectiveDirective.startsWith("frame-src")) return;
+  for (const frame of [loading, ahead]) frame?.setAttribute("data-failed", "");
 });
 
 /** @type {(frame: HTMLIFrameElement | undefined, address: string) => boolean} */
@@ -37,7 +41,6 @@ export const isVisible = (address) => has(visible, address);
 function addFrame(address) {
   const frame = WINDOW.addFrame(address);
   frame.onload = () => (frame.dataset.loaded = "");
-  frame.onerror = () => (frame.dataset.failed = "");
   return frame;
 }
 
@@ -68,12 +71,28 @@ const isAnswered = (address) =>
   fetch(address, { cache: "no-store" }).then(({ ok }) => ok, () => hasPolicy);
 
 /**
+ * After a failed request, WebKit leaves a frame blank and has no event. A slow host has that effect
+ * too, so the frame has failed only if it is still blank after a later request has ended.
+ * @type {(frame: HTMLIFrameElement, address: string) => Promise<void>}
+ */
+async function markIfItStaysBlank(frame, address) {
+  const isBlankLater = async () => {
+    await new Promise((resolve) => setTimeout(resolve, BLANK_MS));
+    return frame.contentDocument?.URL === "about:blank" && !hasPolicy;
+  };
+  if (!(await isBlankLater())) return;
+  await isAnswered(address);
+  if (await isBlankLater()) frame.dataset.failed = "";
+}
+
+/**
  * Loads a slide. If it does not start, this calls `WINDOW.fail`.
  * @type {(address: string, isRetry?: boolean) => void}
  */
 export function loadFrame(address, isRetry) {
   loading?.remove();
   const frame = (WINDOW.frame = loading = takeAhead(address) ?? addFrame(address));
+  if (isHosted) markIfItStaysBlank(frame, address);
   // The simulator's file may count as loaded before the slide that replaces it has started.
   let patience = address.startsWith("deck.html") ? 8000 : 1000;
 
