@@ -25,6 +25,8 @@ use tokio::runtime::{Builder, Runtime};
 
 /// One script may make hundreds of clicks, which takes minutes on a busy machine.
 const SCRIPT_TIMEOUT: Duration = Duration::from_mins(12);
+/// How long it may take to clear a browser for the next test. After that, a new one is started.
+const RESET_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The timeout for a page to respond. It is generous, so that only a hang exceeds it, however busy
 /// the machine is.
@@ -143,12 +145,14 @@ pub fn run_scenario(
         browser.take_errors().await
     });
     assert!(errors.is_empty(), "{} complains: {errors:#?}", engine.name);
-    match session.runtime.block_on(browser.reset()) {
-        Ok(()) => IDLE_SESSIONS
+    // After a failed request in a second window, Firefox's driver may never answer again.
+    let reset = async { tokio::time::timeout(RESET_TIMEOUT, browser.reset()).await };
+    match session.runtime.block_on(reset) {
+        Ok(Ok(())) => IDLE_SESSIONS
             .lock()
             .expect("nothing panics here")
             .push(session),
-        Err(error) => println!("{} is not used again: {error}", engine.name),
+        failure => println!("{} is not used again: {failure:?}", engine.name),
     }
 }
 
