@@ -570,6 +570,9 @@ pub async fn reopens_beside_a_presenter_window(browser: &mut Browser) {
     editor.eval(add).await;
     let has_loaded = "!!top.other.contentDocument.querySelector('script[data-build]')";
     editor.wait_for(has_loaded).await;
+    // The request for the next slide would fail while the lesson is closed.
+    let is_ahead = "!!top.other.contentDocument.querySelector('[data-ahead][data-loaded]')";
+    editor.wait_for(is_ahead).await;
 
     close_lesson(editor).await;
     let is_taken_over = "navigator.locks.query().then(({ held }) => \
