@@ -6,6 +6,7 @@ pub mod forms;
 pub mod language_server;
 pub mod meaning;
 pub mod other_programs;
+pub mod overwritten;
 pub mod protocols;
 pub mod requests;
 pub mod server;

@@ -7,17 +7,17 @@ use serde_json::{Value, json};
 use synod::workspace::Workspace;
 
 /// Rows are separated by `/`, and cells by `,`.
-const ROWS: &str = "title,subtitle/One,a/Two,b/Three,c/Four,d";
-const TABLE_FILES: [&str; 3] = ["slides.tsv", "slides.csv", "slides.xlsx"];
+pub const ROWS: &str = "title,subtitle/One,a/Two,b/Three,c/Four,d";
+pub const TABLE_FILES: [&str; 3] = ["slides.tsv", "slides.csv", "slides.xlsx"];
 
 /// Saves a file as another program does.
-fn save_outside(workspace: &mut Workspace, name: &str, bytes: Vec<u8>) {
+pub fn save_outside(workspace: &mut Workspace, name: &str, bytes: Vec<u8>) {
     let mut deck = workspace.inputs().clone();
     deck.content.files.insert(name.into(), bytes);
     workspace.set_inputs(deck);
 }
 
-fn save_rows(workspace: &mut Workspace, name: &str, rows: &str) {
+pub fn save_rows(workspace: &mut Workspace, name: &str, rows: &str) {
     let text = rows.replace('/', "\n") + "\n";
     let bytes = match name {
         "slides.tsv" => text.replace(',', "\t").into_bytes(),
@@ -31,18 +31,18 @@ fn save_rows(workspace: &mut Workspace, name: &str, rows: &str) {
     save_outside(workspace, name, bytes);
 }
 
-fn open_table(name: &str) -> Workspace {
+pub fn open_table(name: &str) -> Workspace {
     let mut workspace = make_workspace(&[("deck.toml", "title = \"A\"\n")]);
     save_rows(&mut workspace, name, ROWS);
     workspace
 }
 
-fn read_outline(workspace: &mut Workspace) -> Value {
+pub fn read_outline(workspace: &mut Workspace) -> Value {
     respond(workspace, &json!({ "do": "outline" }))["outline"].take()
 }
 
 /// Returns the titles and texts of the slides, in the form of [`ROWS`] without its header.
-fn read_rows(workspace: &mut Workspace) -> String {
+pub fn read_rows(workspace: &mut Workspace) -> String {
     let outline = read_outline(workspace);
     let slides = outline["slides"].as_array().expect("it is a list").iter();
     let rows = slides.map(|slide| {
@@ -53,7 +53,7 @@ fn read_rows(workspace: &mut Workspace) -> String {
 }
 
 /// Types a text on the second slide, or applies an action to it.
-fn edit_second_slide(workspace: &mut Workspace, edit: &Value) {
+pub fn edit_second_slide(workspace: &mut Workspace, edit: &Value) {
     let slide = read_slide(workspace, 1);
     let request = match edit["type"].as_str() {
         Some(text) => json!({
@@ -159,78 +159,37 @@ fn undoing_a_rename_keeps_later_changes_to_the_protocol() {
 }
 
 #[test]
-fn an_overwritten_cell_is_offered_and_put_back_beside_the_other_changes() {
-    for name in TABLE_FILES {
-        for theirs in ["Two,b/Three,x", "Two,other/Three,x", "Three,x"] {
-            let mut workspace = open_table(name);
-            for text in ["b and", "b and mine"] {
-                edit_second_slide(&mut workspace, &json!({ "type": text }));
-            }
-            save_rows(
-                &mut workspace,
-                name,
-                &format!("title,subtitle/One,a/{theirs}"),
-            );
-            let overwritten = read_rows(&mut workspace);
-            let offer = json!([{ "id": 1, "file": name, "text": "b and mine" }]);
-            assert_eq!(read_outline(&mut workspace)["overwritten"], offer);
-
-            let response = save(
-                &mut workspace,
-                &json!({ "do": "restore_overwritten", "id": 1 }),
-            );
-            assert_eq!(response["outline"]["overwritten"], json!([]));
-            let rows = read_rows(&mut workspace);
-            assert_eq!(rows, "One,a/Two,b and mine/Three,x", "{name}: {theirs}");
-            save(&mut workspace, &json!({ "do": "undo" }));
-            assert_eq!(read_rows(&mut workspace), overwritten);
-        }
-    }
-}
-
-#[test]
-fn an_overwritten_line_is_put_back_without_the_next_one() {
-    let mut workspace = make_workspace(&sample_files());
-    let old = read_all(&workspace)["deck.toml"].clone();
-    let request =
-        json!({ "do": "set_setting", "key": "description", "before": "About it", "text": "Mine" });
-    save(&mut workspace, &request);
-    let theirs = old.replace("a comment", "their remark");
-    save_outside(&mut workspace, "deck.toml", theirs.clone().into_bytes());
-
-    save(
-        &mut workspace,
-        &json!({ "do": "restore_overwritten", "id": 1 }),
-    );
-    let expected = theirs.replace("About it", "Mine");
-    assert_eq!(read_all(&workspace)["deck.toml"], expected);
-}
-
-#[test]
-fn text_that_another_program_continues_is_not_offered() {
-    for edit in [json!("add"), json!({ "type": "mine" })] {
+fn typing_is_merged_with_changes_to_other_words_of_its_cell() {
+    let cases = [
+        ("So b", "So b and mine", false),
+        ("c", "c and mine", false),
+        ("b too", "b and mine too", false),
+    ];
+    for (theirs, merged, needs_choice) in cases {
         let mut workspace = open_table("slides.tsv");
-        edit_second_slide(&mut workspace, &edit);
-        let theirs = "title,subtitle/One,a/Two,mine and more/A title,x/Three,c/Four,d";
-        save_rows(&mut workspace, "slides.tsv", theirs);
-        assert_eq!(read_outline(&mut workspace)["overwritten"], json!([]));
+        let id = read_slide(&mut workspace, 1)["id"].take();
+        let rows = ROWS.replace("Two,b", &format!("Two,{theirs}"));
+        save_rows(&mut workspace, "slides.tsv", &rows);
+        let request = json!({
+            "do": "set_cell", "slide": id, "column": "subtitle", "before": "b", "text": "b and mine",
+        });
+        let error = refuse(&mut workspace, &request)["error"].take();
+        assert_eq!(error["merged"], merged);
+        assert_eq!(error["needs_choice"], needs_choice);
     }
 }
 
 #[test]
-fn an_offer_ends_when_it_is_discarded_or_its_text_returns() {
-    let mut workspace = open_table("slides.tsv");
-    edit_second_slide(&mut workspace, &json!({ "type": "mine" }));
-    for (rows, n_offers) in [(ROWS, 1), ("title,subtitle/Two,mine", 0), (ROWS, 1)] {
+fn a_slide_keeps_its_identifier_when_it_is_retitled_below_a_new_row() {
+    let rows = "title,subtitle/One,a/Reads,Ask the two nearest servers/Three,c";
+    for theirs in ["Lookups,Ask the two nearest servers", "Lookups,Ask the two"] {
+        let mut workspace = open_table("slides.tsv");
         save_rows(&mut workspace, "slides.tsv", rows);
-        let offers = read_outline(&mut workspace)["overwritten"].take();
-        assert_eq!(offers.as_array().map(Vec::len), Some(n_offers), "{rows}");
+        let id = read_slide(&mut workspace, 1)["id"].take();
+        let rows = format!("title,subtitle/One,a/New,Ask nobody else/{theirs}/Three,c");
+        save_rows(&mut workspace, "slides.tsv", &rows);
+        assert_eq!(read_slide(&mut workspace, 2)["id"], id, "{theirs}");
     }
-    let response = save(
-        &mut workspace,
-        &json!({ "do": "discard_overwritten", "id": 2 }),
-    );
-    assert_eq!(response["outline"]["overwritten"], json!([]));
 }
 
 #[cfg(unix)]

@@ -22,6 +22,7 @@ import { EditorState, StateEffect, StateField, Transaction } from "@codemirror/s
 import {
   Decoration, EditorView, highlightActiveLine, keymap, lineNumbers, scrollPastEnd,
 } from "@codemirror/view";
+import { countEqualEnds } from "./moved_texts.js";
 
 /**
  * Sends a query about a text to `crates/workspace/src/ide/code.rs`. If it fails, the response has
@@ -235,9 +236,9 @@ export function openCode(parent, text, { ask, onChange, onMove, revert }) {
     /** Shows a text that has changed elsewhere. It can be undone. @param {string} insert */
     setText(insert) {
       const old = `${view.state.doc}`;
-      let from = 0;
-      while (from < old.length && old[from] === insert[from]) from += 1;
-      const changes = { from, to: old.length, insert: insert.slice(from) };
+      const [from, nAtEnd] = countEqualEnds(old, insert);
+      const to = old.length - nAtEnd;
+      const changes = { from, to, insert: insert.slice(from, insert.length - nAtEnd) };
       view.dispatch({ changes, annotations: Transaction.remote.of(true) });
     },
     currentLine: () => view.state.doc.lineAt(view.state.selection.main.head),

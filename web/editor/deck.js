@@ -22,15 +22,12 @@
  */
 import { listenToBuilds } from "../shared/listen.js";
 import { compareTexts, hasMoves, withMissingLists } from "./moved_texts.js";
+import { haveSameCells, matchSlides } from "./same_slide.js";
 import { IN_STUDIO, SERVER, send } from "./server.js";
 import { clearToasts } from "./widgets.js";
 
 /** The title with which the server adds a slide. */
 export const NEW_TITLE = "New slide";
-
-/** @type {(one: { cells: object }, other: { cells: object }) => boolean} */
-export const haveSameCells = (one, other) =>
-  JSON.stringify(one.cells) === JSON.stringify(other.cells);
 
 /** @type {(one: Repair, other: Repair) => Repair} */
 export const joinRepairs = (one, other) => ({
@@ -62,6 +59,8 @@ export class Deck extends EventTarget {
   nEdits = 0;
   /** The number of those that undo or redo. */
   nReverts = 0;
+  /** Whether the changes that arrive now are those of an undo or a redo. */
+  isShowingRevert = false;
   /**
    * The last action that was refused, and how to try it again.
    * @type {{ error: EditError, retry: (repair: Repair) => void } | undefined}
@@ -338,6 +337,7 @@ export class Deck extends EventTarget {
       const { outline, error } = response;
       this.failure = error && { error, retry: () => {} };
       if (error) return;
+      this.isShowingRevert = true;
       this.adopt(outline);
       /** @type {(slide: Slide) => boolean} */
       const isChanged = (slide) =>
@@ -350,6 +350,7 @@ export class Deck extends EventTarget {
         [this.slide ?? [], this.slides].flat().find(hasProtocol);
       if (changed) this.select(changed.key);
       await this.#loadDetails();
+      this.isShowingRevert = false;
       this.dispatchEvent(new CustomEvent("revert", { detail: { way, label } }));
     });
   }
@@ -364,18 +365,16 @@ export class Deck extends EventTarget {
       (slide) => !ids.has(slide.id) && (!this.#pending.has(slide) || slide === arriving?.slide),
     );
 
-    // A server that was killed may have saved an edit without answering.
-    const isRestart = gone.length === ids.size && gone.length === old.length;
+    // A new server has other identifiers, and the table may have changed while it was away.
+    const isRestart = !old.some(({ id }) => ids.has(id));
+    const matches = matchSlides(gone, outline.slides.filter(({ id }) => !byId.has(id)), isRestart);
     const slides = outline.slides.map((slide, position) => {
-      const index = byId.has(slide.id) ? -1 : gone.findIndex((it) => haveSameCells(it, slide));
-      let known = byId.get(slide.id) ?? (index < 0 ? undefined : gone.splice(index, 1)[0]);
-      known ??=
-        isRestart && !outline.slides.some((it) => haveSameCells(it, old[position]))
-          ? old[position]
-          : undefined;
+      let known = byId.get(slide.id) ?? matches.get(slide);
       // A copy has another page and another scene, so its cells can differ from those expected.
       const isAfterOriginal = outline.slides[position - 1]?.id === arriving?.after.id;
-      if (arriving && isAfterOriginal && gone.includes(arriving.slide)) known ??= arriving.slide;
+      const isAwaited = arriving && gone.includes(arriving.slide) &&
+        ![...matches.values()].includes(arriving.slide);
+      if (isAfterOriginal && isAwaited) known ??= arriving.slide;
       if (known) this.#pending.delete(known);
       // While the deck has errors, the pages of the last good build are shown.
       const page = slide.page ?? (slide.hidden ? null : (known?.page ?? null));

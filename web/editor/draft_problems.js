@@ -48,11 +48,14 @@ export function describeDraft(editor, draft) {
   const place = { slide, file, from: file ? undefined : (slide?.key ?? deck.selected) };
   if (error.kind === "conflict") {
     const message = "This text was also changed elsewhere. There, it now says:";
+    const { current, merged } = error;
+    const keep = (/** @type {string} */ text) => drafts.retry(draft, { before: current, text });
     const fixes = [
-      { label: "Keep mine", run: () => drafts.retry(draft, { before: error.current }) },
+      ...(merged === null ? [] : [{ label: "Keep both", run: () => keep(merged) }]),
+      { label: "Keep mine", run: () => keep(draft.text) },
       { label: "Use the other one", run: discard },
     ];
-    return [{ message, ...place, quote: error.current, fixes }];
+    return [{ message, ...place, quote: current, fixes }];
   }
   return describeRefusal(editor, draft, error.problems, place);
 }

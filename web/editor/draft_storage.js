@@ -8,7 +8,7 @@
  * @typedef {Draft & { owner?: Pick<Slide, "id" | "cells"> }} StoredDraft
  */
 import { stored } from "../shared/stored.js";
-import { haveSameCells } from "./deck.js";
+import { findSimilarSlide } from "./same_slide.js";
 import { DECK_KEY } from "./server.js";
 
 /** A duplicated tab inherits its session, so each page has a name of its own. */
@@ -87,13 +87,5 @@ export async function takeStoredDrafts(deck) {
 
 /** @type {(slides: Slide[], owner: Pick<Slide, "id" | "cells">) => Slide | undefined} */
 function findSlide(slides, owner) {
-  const { title, headline } = owner.cells;
-  const similar = slides.filter(
-    ({ cells }) => cells.title === title && cells.headline === headline,
-  );
-  return (
-    slides.find(({ id }) => id === owner.id) ??
-    slides.find((slide) => haveSameCells(slide, owner)) ??
-    (similar.length === 1 ? similar[0] : undefined)
-  );
+  return slides.find(({ id }) => id === owner.id) ?? findSimilarSlide(slides, owner);
 }

@@ -8,7 +8,7 @@
 import { rejection } from "../shared/errors.js";
 import { storeDrafts, takeStoredDrafts } from "./draft_storage.js";
 import { findByWords, findText, wordsOf } from "./moved_texts.js";
-import { rebase } from "./rebase.js";
+import { resolveConflict } from "./rebase.js";
 import { DIAGRAM_KINDS } from "../shared/diagram_kinds.js";
 import { HAS_OWN_SCRIPTS } from "./server.js";
 
@@ -243,15 +243,10 @@ export class Drafts {
     this.#store();
     const response = await this.#send(draft, text, texts);
 
-    // The other version is the author's own if a response was missed, or an undo was under way.
-    const current = response.error?.kind === "conflict" ? response.error.current : undefined;
-    if (
-      current !== undefined &&
-      (current.trim() === sent?.trim() || draft.shownAtUndo !== undefined)
-    ) {
-      if (draft.shownAtUndo !== undefined)
-        draft.text = rebase(draft.shownAtUndo, draft.text, current);
-      [draft.before, draft.shownAtUndo] = [current, undefined];
+    const conflict = response.error?.kind === "conflict" ? response.error : undefined;
+    const resolved = conflict && resolveConflict(draft, { text, sent }, conflict);
+    if (resolved) {
+      Object.assign(draft, resolved, { shownAtUndo: undefined });
       this.#store();
       return this.#save(draft);
     }

@@ -120,7 +120,7 @@ export class Inputs {
       const text = next ? this.drafts.read(next) : "";
       if ((!next && !bound) || (!reset && text === shown)) return;
       [bound, shown] = [next, text];
-      field.setText(text, { reset });
+      field.setText(text, { reset, movesCursor: this.deck.isShowingRevert });
     };
     /** @param {Target} place */
     const moveTo = (place) => {

@@ -13,6 +13,7 @@
  * @property {string} [remedy]
  * @property {string} [note] what has become of the author's text
  * @property {string} [quote]
+ * @property {import("./offers.js").Change[]} [changes] what *Put it back* would do
  * @property {string} [details]
  * @property {boolean} [isWarning]
  * @property {Slide} [slide]

@@ -9,6 +9,7 @@
 import { make } from "../shared/make.js";
 import { isDismissed } from "./dismissed_hints.js";
 import { describeDraft } from "./draft_problems.js";
+import { describeOffers, drawOfferedChanges } from "./offers.js";
 import { deduplicate, describeProblem } from "./problem_entry.js";
 import { IN_STUDIO } from "./server.js";
 import { nameOf } from "./strip.js";
@@ -36,7 +37,7 @@ export function listProblems(editor) {
   for (const problem of deduplicate(listBuildProblems(editor))) {
     entries.push(describeProblem(editor, problem, (repair) => repairLesson(editor, repair)));
   }
-  return [...entries, ...offerOverwrittenTexts(editor)];
+  return [...entries, ...describeOffers(editor)];
 }
 
 /**
@@ -111,18 +112,6 @@ function describeFailedAction(editor) {
   return entries;
 }
 
-/** @type {(editor: Editor) => Entry[]} */
-function offerOverwrittenTexts({ deck }) {
-  return (deck.outline?.overwritten ?? []).map(({ id, file, text }) => ({
-    message: `Another program has saved \`${file}\` without this text of yours:`,
-    quote: text,
-    fixes: [
-      { label: "Put it back", run: () => deck.edit(() => ({ do: "restore_overwritten", id })) },
-      { label: "Leave it out", run: () => deck.edit(() => ({ do: "discard_overwritten", id })) },
-    ],
-  }));
-}
-
 /** @param {Editor} editor */
 function forgetFailure({ deck }) {
   deck.failure = undefined;
@@ -159,6 +148,7 @@ function drawEntry(editor, entry, onFix) {
 
   item.append(make("p", { class: "message" }, ...toSentence(message)));
   if (quote !== undefined) item.append(make("pre", {}, quote));
+  if (entry.changes) item.append(drawOfferedChanges(entry.changes));
   if (remedy) item.append(make("p", { class: "remedy" }, ...toSentence(remedy)));
   if (note) item.append(hint(note));
 

@@ -1,4 +1,9 @@
-/** Moves what was typed onto a text that an undo has changed at the same time. */
+/**
+ * Moves what was typed onto a text that an undo or another program has changed at the same time.
+ *
+ * @import { EditError } from "../shared/api.js"
+ * @import { Draft } from "./types.js"
+ */
 import { countEqualEnds } from "./moved_texts.js";
 
 /**
@@ -23,4 +28,21 @@ export function rebase(before, typed, current) {
       ? offset
       : other.from + other.insert.length + Math.max(0, offset - other.to);
   return current.slice(0, map(own.from)) + own.insert + current.slice(map(own.to));
+}
+
+/**
+ * Returns the changes with which a draft can be sent again, or nothing if its author has to choose.
+ * `text` has just been refused, and `sent` was in the request before that.
+ * @type {(draft: Draft, requests: { text: string, sent?: string },
+ *   conflict: Extract<EditError, { kind: "conflict" }>) => Partial<Draft> | undefined}
+ */
+export function resolveConflict(draft, { text, sent }, { current, merged, needs_choice }) {
+  // The other version is the author's own if an undo was under way, or a response was missed.
+  if (draft.shownAtUndo !== undefined) {
+    return { before: current, text: rebase(draft.shownAtUndo, draft.text, current) };
+  }
+  if (current.trim() === sent?.trim()) return { before: current };
+  if (needs_choice || merged === null) return undefined;
+  // If more has been typed since, the server has to merge that, too.
+  return draft.text === text ? { before: current, text: merged } : {};
 }

@@ -143,6 +143,11 @@ parameter: string, });
 export type Animation = { "from": "starter", starter: string, name: string, } | { "from": "protocol", name: string, } | { "from": "algorithm", name: string, } | { "from": "lesson", lesson: string, row: number, } | { "from": "still" } | { "from": "story" } | { "from": "nowhere" };
 
 /**
+ * What happens to a slide.
+ */
+export type ChangeKind = "edit" | "add" | "move" | "delete" | "hide";
+
+/**
  * A request to change the list of slides.
  */
 export type ChangeSlideRequest = {
@@ -336,7 +341,15 @@ export type EditError = { "kind": "conflict",
 /**
  * Their version.
  */
-current: string, } | { "kind": "rejected",
+current: string,
+/**
+ * A text that has both changes, unless the value is no text.
+ */
+merged: string | null,
+/**
+ * Whether both have changed the same words, so that the author has to choose.
+ */
+needs_choice: boolean, } | { "kind": "rejected",
 /**
  * The reasons; at least one.
  */
@@ -945,6 +958,74 @@ search: SearchStatus,
 own_templates: Array<string>, };
 
 /**
+ * A part of a [`MarkedText`], in UTF-16 units as scripts count them.
+ */
+export type Mark = {
+/**
+ * Where it begins.
+ */
+start: number,
+/**
+ * Where it ends.
+ */
+end: number,
+/**
+ * Whether these words would be added, rather than removed.
+ */
+is_added: boolean, };
+
+/**
+ * A text with the words of both versions.
+ */
+export type MarkedText = {
+/**
+ * The words, with line breaks instead of `<br>`.
+ */
+text: string,
+/**
+ * Those that only one version has, in order.
+ */
+marks: Array<Mark>, };
+
+/**
+ * The edits of one file that another program has overwritten.
+ */
+export type Offer = {
+/**
+ * Identifies it in requests, until the next save of another program.
+ */
+id: number,
+/**
+ * The name of the file.
+ */
+file: string,
+/**
+ * What putting the edits back would change; at least one.
+ */
+changes: Array<OfferedChange>, };
+
+/**
+ * A change to one slide, or to some lines of another file.
+ */
+export type OfferedChange = {
+/**
+ * What happens.
+ */
+kind: ChangeKind,
+/**
+ * The first line of the slide's heading or text.
+ */
+slide: string | null,
+/**
+ * The row that the slide has now, from 0.
+ */
+row: number | null,
+/**
+ * The cells or lines that change.
+ */
+texts: Array<MarkedText>, };
+
+/**
  * The slides and settings of a deck.
  */
 export type Outline = {
@@ -977,9 +1058,9 @@ flags: Array<[string, string, boolean]>,
  */
 history: HistoryStatus,
 /**
- * The texts from the editor that other programs have overwritten, oldest first.
+ * The edits that other programs have overwritten, with one entry for each file.
  */
-overwritten: Array<OverwrittenText>, };
+overwritten: Array<Offer>, };
 
 /**
  * A row of the table of slides.
@@ -1021,23 +1102,6 @@ scene: string | null,
  * The name of the protocol that the scene plays.
  */
 protocol: string | null, };
-
-/**
- * What one save by another program has removed of the author's edits.
- */
-export type OverwrittenText = {
-/**
- * Identifies it in requests.
- */
-id: number,
-/**
- * The name of the file.
- */
-file: string,
-/**
- * The cells or lines that are lost.
- */
-text: string, };
 
 /**
  * An actor as the page shows it at one moment.

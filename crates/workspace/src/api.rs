@@ -138,9 +138,9 @@ pub enum Request {
     Undo,
     /// Applies the last undone edit again.
     Redo,
-    /// Puts back a text that another program has overwritten.
+    /// Puts back the edits of a file that another program has overwritten.
     RestoreOverwritten { id: u32 },
-    /// Stops offering such a text.
+    /// Stops offering them.
     DiscardOverwritten { id: u32 },
     /// Stops the searches, or starts them again.
     Search { is_on: bool },

@@ -11,6 +11,10 @@ pub enum EditError {
     Conflict {
         /// Their version.
         current: String,
+        /// A text that has both changes, unless the value is no text.
+        merged: Option<String>,
+        /// Whether both have changed the same words, so that the author has to choose.
+        needs_choice: bool,
     },
     /// The request is impossible, or would break the deck.
     Rejected {
@@ -74,6 +78,15 @@ pub struct Replacement {
 }
 
 impl EditError {
+    /// Creates a conflict about a value that cannot be merged.
+    pub fn from_other_value(current: String) -> EditError {
+        EditError::Conflict {
+            current,
+            merged: None,
+            needs_choice: true,
+        }
+    }
+
     /// Creates a rejection whose reason is not located in any file.
     pub fn from_message(message: impl Into<String>) -> EditError {
         let problem = Problem {

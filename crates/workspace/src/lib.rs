@@ -26,7 +26,8 @@
 //! - A rebuild never waits for the model checker.
 //!
 //! [`api`] lists the requests, `requests.rs` dispatches them, and [`edit`] carries out the edits.
-//! [`history`] has undo and redo, and [`studio`] is the host for browsers.
+//! [`history`] has undo and redo, `merge` reconciles edits with those of other programs, and
+//! [`studio`] is the host for browsers.
 
 /// The text of a file in the repository's `docs/` or `web/bundles/`.
 macro_rules! embed {
@@ -53,6 +54,7 @@ pub mod history;
 pub mod ide;
 pub mod import;
 pub mod live;
+mod merge;
 pub mod outline;
 pub mod parsed;
 mod problems;

@@ -3,6 +3,7 @@
 //! It is read from the table, so it also has hidden slides, and works while the deck has errors.
 
 use crate::deck_files::{SETTINGS_FILE, protocol_name};
+use crate::history::offer::Offer;
 use crate::parsed::ParsedDeck;
 use crate::slice::{SCENES_FILE, decode_text_file};
 use crate::slide_tracker::SlideId;
@@ -35,20 +36,8 @@ pub struct Outline {
     pub flags: Vec<(&'static str, &'static str, bool)>,
     /// What undo and redo would do.
     pub history: HistoryStatus,
-    /// The texts from the editor that other programs have overwritten, oldest first.
-    pub overwritten: Vec<OverwrittenText>,
-}
-
-/// What one save by another program has removed of the author's edits.
-#[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct OverwrittenText {
-    /// Identifies it in requests.
-    pub id: u32,
-    /// The name of the file.
-    pub file: String,
-    /// The cells or lines that are lost.
-    pub text: String,
+    /// The edits that other programs have overwritten, with one entry for each file.
+    pub overwritten: Vec<Offer>,
 }
 
 /// Describes the edits that undo and redo would affect next.
@@ -91,7 +80,7 @@ pub fn build_outline(
     deck: &ParsedDeck,
     ids: Vec<SlideId>,
     history: HistoryStatus,
-    overwritten: Vec<OverwrittenText>,
+    overwritten: Vec<Offer>,
 ) -> Outline {
     let parsed = deck.content.deck.as_ref();
     let files = inputs.content.files.keys();

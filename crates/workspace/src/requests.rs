@@ -12,6 +12,7 @@ use crate::edit::slides::{LessonSlides, SlideEdit};
 use crate::edit::{Edit, accept, claims, image, keys, shortest_path, slides, story, violation};
 use crate::error::EditError;
 use crate::exercise_choices::list_exercise_choices;
+use crate::history::offer::Answer;
 use crate::ide::{code, hover_docs};
 use crate::import::pdf::PdfDocument;
 use crate::outline::{Outline, build_outline};
@@ -210,8 +211,12 @@ impl Workspace {
 
             Request::Undo => self.undo(context)?,
             Request::Redo => self.redo(context)?,
-            Request::RestoreOverwritten { id } => self.restore_overwritten(id, context)?,
-            Request::DiscardOverwritten { id } => self.discard_overwritten(id, language),
+            Request::RestoreOverwritten { id } => {
+                self.answer_offer(id, Answer::PutBack, context)?
+            }
+            Request::DiscardOverwritten { id } => {
+                self.answer_offer(id, Answer::LeaveOut, context)?
+            }
             Request::Search { is_on } => {
                 self.rebuilder.set_searching(is_on);
                 Response::Search
@@ -324,24 +329,18 @@ impl Workspace {
         Ok(Response::Redo { redone, outline })
     }
 
-    fn restore_overwritten(
+    fn answer_offer(
         &mut self,
         id: u32,
+        answer: Answer,
         context: &mut Context<'_, '_>,
     ) -> Result<Response, EditError> {
-        let edit = self.history.edit_to_restore(id)?;
-        let mut response = self.commit(&*edit, context)?;
-        self.history.discard_overwritten(id);
-        if let Response::Saved { outline, .. } = &mut response {
-            outline.overwritten.retain(|text| text.id != id);
-        }
-        Ok(response)
-    }
-
-    fn discard_overwritten(&mut self, id: u32, language: Option<&str>) -> Response {
-        self.history.discard_overwritten(id);
-        let outline = self.outline(language);
-        Response::Outline { outline }
+        let saved = (self.history).answer_offer(id, answer, &mut self.inputs, context.write)?;
+        Ok(Response::Saved {
+            saved,
+            texts: Vec::new(),
+            outline: self.reparse_outline(context.language.as_deref()),
+        })
     }
 
     fn reparse_outline(&mut self, language: Option<&str>) -> Outline {
@@ -352,7 +351,7 @@ impl Workspace {
     fn outline(&mut self, language: Option<&str>) -> Outline {
         let deck = self.parsed.get_or_parse(&mut self.inputs, language);
         let ids = self.slides.track_all(deck);
-        let overwritten = self.history.list_overwritten(&self.inputs.content);
+        let overwritten = self.history.list_offers(&self.inputs.content);
         build_outline(&self.inputs, deck, ids, self.history.status(), overwritten)
     }
 

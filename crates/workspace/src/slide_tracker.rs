@@ -2,9 +2,10 @@
 //! slide can change its page and its number, and editing it can change any other cell.
 //!
 //! So each slide has an anchor: its index in the last version that had it. After a move by the
-//! editor, the new index is computed. After any other change, the row is looked up by its cells. A
-//! slide that is not found keeps its anchor, and gets its identifier back if its row returns.
+//! editor, the new index is computed. After any other change, the rows of the two versions are
+//! matched. A slide that is gone keeps its anchor, and gets its identifier back if its row returns.
 
+use crate::merge::match_rows::{Row, list_destinations, match_rows};
 use crate::parsed::ParsedDeck;
 use deck::columns::SlideColumn;
 use deck::slides::{RawSlide, Slide};
@@ -12,9 +13,6 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
-
-/// The cells by which a row is recognized, each with the name of its column.
-type Cells = Vec<(&'static str, String)>;
 
 /// Identifies a slide however it is moved or edited, for as long as the workspace lives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -34,14 +32,14 @@ pub struct SlideMove {
 #[derive(Default)]
 pub struct SlideTracker {
     /// The rows of the current version.
-    rows: Arc<[Cells]>,
+    rows: Arc<[Row]>,
     anchors: BTreeMap<SlideId, SlideAnchor>,
 }
 
 /// The last known position of a slide.
 struct SlideAnchor {
     /// The rows of the last version that had the slide.
-    rows: Arc<[Cells]>,
+    rows: Arc<[Row]>,
     /// The index of the slide in `rows`.
     index: usize,
     /// Whether the slide is missing from the current version.
@@ -61,13 +59,19 @@ impl SlideTracker {
             return;
         }
 
-        // Typing changes one row and moves no slide. Looking each up would take quadratic time.
-        let is_typing = differ_in_one_row(&self.rows, &rows);
+        let sources = match_rows(&self.rows, &rows);
+        let destinations = list_destinations(&sources, self.rows.len());
+        let mut added: Vec<usize> = (0..rows.len())
+            .filter(|index| sources[*index].is_none())
+            .collect();
         for anchor in self.anchors.values_mut() {
-            let new_index = if is_typing {
-                anchor.current_index()
-            } else {
-                anchor.find_index_in(&rows)
+            let new_index = match anchor.current_index() {
+                Some(index) => destinations[index],
+                None => {
+                    let cells = &anchor.rows[anchor.index];
+                    let returned = added.iter().position(|index| rows[*index] == *cells);
+                    returned.map(|position| added.remove(position))
+                }
             };
             match new_index {
                 Some(index) => anchor.attach(&rows, index),
@@ -187,74 +191,25 @@ impl SlideAnchor {
         }
     }
 
-    fn attach(&mut self, rows: &Arc<[Cells]>, index: usize) {
+    fn attach(&mut self, rows: &Arc<[Row]>, index: usize) {
         self.rows = Arc::clone(rows);
         self.index = index;
         self.is_detached = false;
     }
-
-    /// Looks for the slide in another version: by all its cells, then by index, then by heading.
-    fn find_index_in(&self, rows: &[Cells]) -> Option<usize> {
-        let cells = &self.rows[self.index];
-
-        // Equal rows can only be told apart by their order, and only while none of them is missing.
-        if count_equal_rows(rows, cells) >= count_equal_rows(&self.rows, cells) {
-            let n_equal_before = count_equal_rows(&self.rows[..self.index], cells);
-            let mut equal = (0..rows.len()).filter(|index| rows[*index] == *cells);
-            return equal.nth(n_equal_before);
-        }
-
-        // A new row in the place of a removed slide is another slide.
-        if self.is_detached {
-            return None;
-        }
-
-        // With the same number of rows, a changed row at the same index is taken to be the slide
-        // after an edit.
-        let is_new = |row: &Cells| count_equal_rows(rows, row) > count_equal_rows(&self.rows, row);
-        if rows.len() == self.rows.len() {
-            let row = &rows[self.index];
-            if row == cells || is_new(row) {
-                return Some(self.index);
-            }
-        }
-
-        // Another program can edit and move a slide in one save. Then its heading has to do.
-        let heading = heading_cell(cells)?;
-        rows.iter()
-            .position(|row| heading_cell(row) == Some(heading) && is_new(row))
-    }
 }
 
-fn differ_in_one_row(old_rows: &[Cells], new_rows: &[Cells]) -> bool {
-    let changed = old_rows
-        .iter()
-        .zip(new_rows)
-        .filter(|(old, new)| old != new);
-    old_rows.len() == new_rows.len() && changed.count() == 1
-}
-
-fn count_equal_rows(rows: &[Cells], cells: &Cells) -> usize {
-    rows.iter().filter(|row| *row == cells).count()
-}
-
-fn identifying_rows(deck: &ParsedDeck) -> Arc<[Cells]> {
+fn identifying_rows(deck: &ParsedDeck) -> Arc<[Row]> {
     let rows = deck.table.iter().flat_map(|table| &table.rows);
     rows.map(identifying_cells).collect()
 }
 
 /// Returns the cells that are not empty, except those that change when a slide is moved or hidden.
-fn identifying_cells(row: &RawSlide) -> Cells {
+fn identifying_cells(row: &RawSlide) -> Row {
     let ignored = [SlideColumn::State, SlideColumn::Page, SlideColumn::Hidden];
     let ignored = ignored.map(SlideColumn::name);
     row.cells
         .iter()
         .filter(|(column, text)| !text.is_empty() && !ignored.contains(*column))
-        .map(|(column, text)| (*column, text.clone()))
+        .map(|(column, text)| (column.to_string(), text.clone()))
         .collect()
-}
-
-fn heading_cell(cells: &Cells) -> Option<&(&'static str, String)> {
-    let find = |column: SlideColumn| cells.iter().find(|(name, _)| *name == column.name());
-    find(SlideColumn::Headline).or_else(|| find(SlideColumn::Title))
 }

@@ -151,13 +151,54 @@ pub async fn overwritten_text_is_offered_back(browser: &mut Browser) {
 
     let theirs = make_table(&[("Reads", "Ask"), ("Writes", "Tell all")]);
     watched.save_file("slides.tsv", &theirs);
-    editor.wait_for_text(PROBLEMS, "Ask two servers").await;
+    editor.wait_for_text(PROBLEMS, "slide 2, “Reads”").await;
+    editor.wait_for_text(".problem ins", "two servers").await;
     editor.reload().await;
     editor.click_control("Put it back").await;
     let both = theirs.replace("Ask", "Ask two servers");
     assert_eq!(read_saved(editor, &watched, "slides.tsv").await, both);
     editor.wait_for_text(".checks", "All checks pass").await;
     close_editor(editor, &watched).await;
+}
+
+/// Another program changes other words of the text with the cursor, and its title and row.
+pub async fn typing_goes_on_among_changes_from_elsewhere(browser: &mut Browser) {
+    let mut watched = watch_text_deck(&[("Reads", "Ask the servers"), ("Writes", "Tell")]);
+    let editor = open_editor(browser, &watched, 2).await;
+    editor.focus_end(TEXT).await;
+    editor.type_text(" one ").await;
+    editor.wait_until_saved().await;
+
+    let mut slides = [
+        ("New", "x"),
+        ("Lookups", "Now ask the servers one"),
+        ("Writes", "Tell"),
+    ];
+    watched.save_file("slides.tsv", &make_table(&slides));
+    editor.wait_for_text(TEXT, "Now ask").await;
+    editor.type_text("two").await;
+    assert_saved(
+        editor,
+        &watched,
+        "slides.tsv",
+        "Now ask the servers one two",
+    )
+    .await;
+
+    // A new server knows no slide, and the typing is from before the other change.
+    watched.stop();
+    editor.type_text(" three").await;
+    slides[1] = ("Queries", "Then ask the servers one two");
+    watched.save_file("slides.tsv", &make_table(&slides[1..]));
+    watched.restart();
+    editor.wait_for_text(TEXT, "Then ask").await;
+    editor.type_text(" four").await;
+    slides[1].1 = "Then ask the servers one two three four";
+    let saved = read_saved(editor, &watched, "slides.tsv").await;
+    assert_eq!(saved, make_table(&slides[1..]));
+    close_editor(editor, &watched).await;
+    // Browsers log the requests that have failed.
+    browser.take_errors().await;
 }
 
 /// Another program removes the row of the slide with the cursor.

@@ -44,6 +44,7 @@ in_engine! { chromium, CHROMIUM:
     drafts::drafts_outlive_their_page,
     drafts::changes_from_elsewhere_lose_no_text,
     drafts::overwritten_text_is_offered_back,
+    drafts::typing_goes_on_among_changes_from_elsewhere,
     drafts::typing_ends_with_its_slide,
     drafts::typing_follows_its_sentence,
     drafts::stopped_server_loses_nothing,

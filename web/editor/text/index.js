@@ -24,6 +24,7 @@ import {
 import { parse } from "./parse.js";
 import { flatten, readTransfer, replaceImages, toSlice } from "./paste.js";
 import { openPopover } from "./popover.js";
+import { replaceAroundCursor, showDifference } from "./replace.js";
 import { EXTERNAL_URL, isList, marks, nodes, schema } from "./schema.js";
 import { serialize } from "./serialize.js";
 import { createTypingPlugins } from "./typing.js";
@@ -91,23 +92,30 @@ export class TextField {
   }
 
   /**
-   * Replaces what differs, and puts the cursor after it. `reset` also clears the history.
+   * Replaces what differs. `movesCursor` puts the cursor after it, and `reset` clears the history.
    *
    * @param {string} markdown
-   * @param {{ reset?: boolean }} [options]
+   * @param {{ reset?: boolean, movesCursor?: boolean }} [options]
    */
-  setText(markdown, { reset = false } = {}) {
+  setText(markdown, { reset = false, movesCursor = false } = {}) {
     // The document may have more than its Markdown, such as the empty item that was just begun.
     if (!reset && markdown === this.#text) return;
     this.#popover?.cancel();
+    const oldText = this.#text;
     this.#original = parse(markdown, this.#options.format);
     this.#text = markdown;
 
     const { state } = this.#view;
     const { doc } = this.#original;
-    this.#view.updateState(reset
-      ? EditorState.create({ doc, plugins: state.plugins, selection: Selection.atEnd(doc) })
-      : state.apply(replaceDifference(state, doc).setMeta("addToHistory", false)));
+    if (reset) {
+      const { plugins } = state;
+      this.#view.updateState(EditorState.create({ doc, plugins, selection: Selection.atEnd(doc) }));
+    } else {
+      const change = movesCursor
+        ? showDifference(state, doc)
+        : replaceAroundCursor(state, parse(oldText, this.#options.format).doc, doc);
+      this.#view.updateState(state.apply(change.setMeta("addToHistory", false)));
+    }
     this.#options.onSelection?.();
   }
 
@@ -402,18 +410,4 @@ function narrowSelection(tr) {
   if (selection.from > 0 || selection.to < doc.content.size) return tr;
   const isText = doc.childCount === 1 && (doc.child(0).isTextblock || isList(doc.child(0)));
   return isText ? tr.setSelection(TextSelection.between(selection.$from, selection.$to)) : tr;
-}
-
-/** @param {EditorState} state @param {Node} doc */
-function replaceDifference({ doc: old, tr }, doc) {
-  const start = old.content.findDiffStart(doc.content);
-  const end = old.content.findDiffEnd(doc.content);
-  if (start === null || end === null) return tr;
-
-  // With repeated letters, the common start and the common end overlap.
-  const overlap = Math.max(0, start - Math.min(end.a, end.b));
-  tr.replace(start, end.a + overlap, doc.slice(start, end.b + overlap));
-  // ProseMirror may have adjusted the slice to make it fit.
-  if (!tr.doc.eq(doc)) tr.replaceWith(0, tr.doc.content.size, doc.content);
-  return tr.setSelection(Selection.near(tr.doc.resolve(end.b + overlap), -1));
 }

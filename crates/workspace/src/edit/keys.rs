@@ -1,7 +1,7 @@
 //! Sets and removes keys of `scenes.toml` and `deck.toml`.
 
 use crate::deck_files::SETTINGS_FILE;
-use crate::edit::{Edit, EditOutcome, check_unchanged};
+use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::slice::SCENES_FILE;
@@ -37,11 +37,11 @@ impl Edit for SetKeysRequest {
         {
             let (file, path) = locate(path)?;
             let current = read_value(&*transaction.read_text(file)?, &path);
-            check_unchanged(
-                json!(current).to_string(),
-                before,
-                &json!(value).to_string(),
-            )?;
+            let [current, value] = [&current, value].map(|value| json!(value).to_string());
+            // A request is repeated if its response got lost, and then finds its own value.
+            if current != *before && current != value {
+                return Err(EditError::from_other_value(current));
+            }
         }
         for (path, value) in &self.keys {
             set_key(transaction, path, value)?;

@@ -28,6 +28,7 @@ pub mod text;
 pub mod violation;
 
 use crate::error::EditError;
+use crate::merge::text::{Overlap, Versions, merge_cell};
 use crate::parsed::ParsedDeck;
 use crate::slide_tracker::SlideMove;
 use crate::transaction::Transaction;
@@ -86,11 +87,21 @@ impl EditOutcome {
     }
 }
 
-/// A request is repeated if its response got lost, and then finds its own text.
+/// Refuses a `text` that was typed over `before`, if another program has changed that. The editor
+/// then shows the merged text and sends it, because more may have been typed in the meantime.
 fn check_unchanged(current: String, before: &str, text: &str) -> Result<(), EditError> {
+    // A request is repeated if its response got lost, and then finds its own text.
     if current == before || current == text {
-        Ok(())
-    } else {
-        Err(EditError::Conflict { current })
+        return Ok(());
     }
+    let merged = merge_cell(Versions {
+        base: before,
+        wanted: text,
+        current: &current,
+    });
+    Err(EditError::Conflict {
+        current,
+        merged: Some(merged.value),
+        needs_choice: merged.overlap == Overlap::TwoVersions,
+    })
 }

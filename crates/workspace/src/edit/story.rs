@@ -143,8 +143,7 @@ impl Edit for SetStoryRequest {
         let current = story_source::story_sentences_from_source(scene);
         if current != beats_to_sentences(&self.before) {
             let lines: Vec<String> = current.into_iter().map(|sentence| sentence.say).collect();
-            let current = lines.join("\n");
-            return Err(EditError::Conflict { current });
+            return Err(EditError::from_other_value(lines.join("\n")));
         }
 
         replace_story_sentences(transaction, scene, &beats_to_sentences(&self.story))?;

@@ -6,21 +6,20 @@
 //! broken one. So they are validated only if others have changed the deck, and the result is a new
 //! version.
 
-mod merge;
-mod merge_rows;
-mod merge_text;
+mod file_log;
+pub mod offer;
 mod overwritten;
 
-use crate::edit::Edit;
 use crate::error::EditError;
-use crate::history::merge::FileMerger;
-use crate::history::merge_text::Versions;
-use crate::history::overwritten::{Overwrite, find_lost_texts};
-use crate::outline::{HistoryStatus, OverwrittenText};
+use crate::history::file_log::FileLog;
+use crate::merge::FileMerger;
+use crate::merge::text::{Overlap, Versions};
+use crate::outline::HistoryStatus;
 use crate::transaction::{FileChange, SaveChanges, Transaction};
 use crate::validate::validate_reverted_deck;
 use deck::image::has_image_extension;
 use generator::site::{Folder, Inputs};
+use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 
@@ -36,10 +35,10 @@ pub struct History {
     open_group: Option<String>,
     /// The entry that has last met a conflict, and the [`hash_deck`] at that time.
     conflict: Option<(Arc<Entry>, u64)>,
-    /// The saves of other programs whose lost texts are on offer.
-    overwrites: Vec<Arc<Overwrite>>,
-    /// The number of such saves so far.
-    n_overwrites: u32,
+    /// The versions of each file that has been edited, by its path within the deck.
+    logs: BTreeMap<String, FileLog>,
+    /// The number of saves by other programs so far.
+    n_outside_saves: u32,
 }
 
 struct Entry {
@@ -63,6 +62,8 @@ impl History {
         if changes.is_empty() {
             return;
         }
+
+        self.log_edit(&changes, &deck.content, group.as_deref());
 
         let is_same_group = group.is_some() && group == self.open_group;
         if is_same_group
@@ -166,12 +167,14 @@ impl History {
         if deck_hash != entry.deck_hash {
             validate_reverted_deck(&mut transaction)?;
         }
-        to.push(Arc::new(Entry {
+        let reverted = Arc::new(Entry {
             label: entry.label.clone(),
             changes: transaction.commit(write)?,
             deck_hash: hash_deck(deck),
-        }));
+        });
         from.pop();
+        to.push(reverted.clone());
+        self.log_edit(&reverted.changes, &deck.content, None);
         self.open_group = None;
         Ok(entry.label.clone())
     }
@@ -181,78 +184,6 @@ impl History {
 enum Direction {
     Undo,
     Redo,
-}
-
-/// Texts that other programs have overwritten.
-impl History {
-    /// Looks for texts from the editor that are lost when another program turns `old` into `new`.
-    pub(crate) fn record_outside_change(&mut self, old: &Folder, new: &Folder) {
-        self.overwrites.retain(|save| save.is_missing_from(new));
-        for (name, before) in &old.files {
-            let after = new.files.get(name).map_or(&[][..], Vec::as_slice);
-            if has_image_extension(name) || before == after {
-                continue;
-            }
-            let edits = self.list_edits_of_file(name);
-            if edits.is_empty() {
-                continue;
-            }
-            let texts = find_lost_texts(&FileMerger::new(new, name), &edits, [before, after]);
-            if !texts.is_empty() {
-                self.n_overwrites += 1;
-                self.overwrites.push(Arc::new(Overwrite {
-                    id: self.n_overwrites,
-                    name: name.clone(),
-                    before: before.clone(),
-                    after: after.to_vec(),
-                    texts,
-                }));
-            }
-        }
-    }
-
-    /// Lists the versions of a file before and after each uninterrupted series of edits.
-    fn list_edits_of_file(&self, name: &str) -> Vec<[&[u8]; 2]> {
-        let changes = self.undo_stack.iter().flat_map(|entry| &entry.changes);
-        let mut edits: Vec<[&[u8]; 2]> = Vec::new();
-        for change in changes.filter(|change| change.name == name) {
-            let [before, after] =
-                [&change.before, &change.after].map(|bytes| bytes.as_deref().unwrap_or_default());
-            match edits.last_mut() {
-                Some([_, last]) if *last == before => *last = after,
-                _ => edits.push([before, after]),
-            }
-        }
-        edits
-    }
-
-    /// Lists the overwritten texts that the deck still lacks.
-    pub(crate) fn list_overwritten(&self, content: &Folder) -> Vec<OverwrittenText> {
-        let saves = self.overwrites.iter();
-        saves
-            .filter(|save| save.is_missing_from(content))
-            .map(|save| OverwrittenText {
-                id: save.id,
-                file: content.display_name(&save.name).to_string(),
-                text: save.texts.join("\n"),
-            })
-            .collect()
-    }
-
-    /// Returns the edit that puts an overwritten text back.
-    pub(crate) fn edit_to_restore(&self, id: u32) -> Result<Arc<dyn Edit>, EditError> {
-        match self.overwrites.iter().find(|save| save.id == id) {
-            Some(save) => Ok(save.clone()),
-            None => Err(EditError::from_message(
-                "this text has already been put back or discarded",
-            )),
-        }
-    }
-
-    /// Stops offering an overwritten text.
-    pub(crate) fn discard_overwritten(&mut self, id: u32) {
-        self.overwrites.retain(|save| save.id != id);
-    }
 }
 
 /// Returns whether `changes` begin with the files as `earlier` left them. If others have changed a
@@ -303,8 +234,8 @@ fn revert_file(entry: &Entry, change: &FileChange, content: &Folder) -> Option<O
         wanted: change.before.as_deref()?,
         current: current?.as_slice(),
     };
-    let merged = FileMerger::new(content, &change.name).merge(files, &|_| true)?;
-    Some(Some(merged))
+    let merged = FileMerger::new(content, &change.name).merge(files)?;
+    (merged.overlap == Overlap::None).then_some(Some(merged.value))
 }
 
 /// Hashes the files of a deck. Images are large, and only their names can make it invalid.

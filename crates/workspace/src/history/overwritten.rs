@@ -1,141 +1,148 @@
-//! Finds the texts from the editor that another program has overwritten, and puts them back.
+//! Offers the edits that another program has overwritten, and carries out the author's answer.
 //!
-//! A text editor that saves an older copy of a file removes all that was typed in the meantime.
-//! Whether its user meant that is unknown, so the texts are only offered.
+//! Whether the user of that program meant to remove them is unknown, so nothing is put back by
+//! itself. An answer is never refused for the errors that it causes: those can be repaired or
+//! undone, but a refused text could only be copied by hand.
 
-use crate::edit::slides::NEW_TITLE;
-use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
-use crate::history::merge::FileMerger;
-use crate::history::merge_text::{Versions, split_words};
-use crate::parsed::ParsedDeck;
-use crate::transaction::Transaction;
-use generator::site::Folder;
-use std::collections::{BTreeMap, BTreeSet};
+use crate::history::file_log::FileLog;
+use crate::history::offer::{Answer, Offer, describe_changes};
+use crate::history::{Entry, History, revert_file};
+use crate::merge::FileMerger;
+use crate::merge::match_rows::{list_destinations, match_rows};
+use crate::transaction::{FileChange, SaveChanges, Transaction};
+use deck::image::has_image_extension;
+use generator::site::{Folder, Inputs};
 
-/// A save by another program that has removed text from the editor.
-pub struct Overwrite {
-    /// Identifies it in requests.
-    pub id: u32,
-    /// The path of the file within the deck.
-    pub name: String,
-    /// The file before that save.
-    pub before: Vec<u8>,
-    /// The file after it. Empty if it was removed.
-    pub after: Vec<u8>,
-    /// The cells or lines that it has removed.
-    pub texts: Vec<String>,
-}
-
-impl Overwrite {
-    /// Returns whether the deck still lacks one of the texts.
-    pub fn is_missing_from(&self, content: &Folder) -> bool {
-        let merger = FileMerger::new(content, &self.name);
-        let current = content.files.get(&self.name).map_or(&[][..], Vec::as_slice);
-        let missing = Difference::new(&merger, &self.before, current);
-        self.texts.iter().any(|text| missing.texts.contains(text))
+impl History {
+    /// Adds the files that an edit has changed to their logs.
+    pub(super) fn log_edit(
+        &mut self,
+        changes: &[FileChange],
+        content: &Folder,
+        group: Option<&str>,
+    ) {
+        for FileChange {
+            name,
+            before,
+            after,
+        } in changes
+        {
+            if has_image_extension(name) {
+                continue;
+            }
+            let [before, after] = [before, after].map(|bytes| bytes.as_deref().unwrap_or_default());
+            let log = self.logs.entry(name.clone());
+            let log = log.or_insert_with(|| FileLog::new(before));
+            log.record_edit(&FileMerger::new(content, name), after, group);
+        }
     }
-}
 
-impl Edit for Overwrite {
-    fn apply(
-        &self,
-        transaction: &mut Transaction<'_>,
-        _: &ParsedDeck,
-    ) -> Result<EditOutcome, EditError> {
-        let content = &transaction.inputs().content;
-        let label = content.display_name(&self.name).to_string();
-        let merger = FileMerger::new(content, &self.name);
-        let is_lost = |text: &str| self.texts.iter().any(|lost| lost == text);
+    /// Looks for edits that are lost when another program turns `old` into `new`.
+    pub(crate) fn record_outside_change(&mut self, old: &Folder, new: &Folder) {
+        for (name, log) in &mut self.logs {
+            let saved = read_file(new, name);
+            if saved != read_file(old, name) {
+                self.n_outside_saves += 1;
+                log.record_outside_save(&FileMerger::new(new, name), saved, self.n_outside_saves);
+            }
+        }
+    }
 
-        let restored = match content.files.get(&self.name) {
-            None => Some(self.before.clone()),
-            // If the same words have changed once more, they give way, and undo brings them back.
-            Some(current) => [&self.after, current].into_iter().find_map(|base| {
-                let files = Versions {
-                    base: &base[..],
-                    wanted: &self.before[..],
-                    current: &current[..],
-                };
-                merger.merge(files, &is_lost)
-            }),
+    /// Describes the overwritten edits that the deck still lacks.
+    pub(crate) fn list_offers(&self, content: &Folder) -> Vec<Offer> {
+        let offers = self.logs.iter().filter_map(|(name, log)| {
+            let (id, restored) = log.offer()?;
+            let merger = FileMerger::new(content, name);
+            let changes = describe_changes(&merger, read_file(content, name), restored);
+            let file = content.display_name(name).to_string();
+            (!changes.is_empty()).then_some(Offer { id, file, changes })
+        });
+        offers.collect()
+    }
+
+    /// Ends an offer, with an edit that can be undone. Returns the name of its file.
+    ///
+    /// # Errors
+    ///
+    /// If another program has saved the file since the offer was made, or if `write` fails.
+    pub(crate) fn answer_offer(
+        &mut self,
+        id: u32,
+        answer: Answer,
+        deck: &mut Inputs,
+        write: &mut SaveChanges<'_>,
+    ) -> Result<String, EditError> {
+        let offered = self.logs.iter().find_map(|(name, log)| {
+            let (_, restored) = log.offer().filter(|(offer_id, _)| *offer_id == id)?;
+            Some((name.clone(), restored.to_vec()))
+        });
+        let (name, restored) = offered
+            .ok_or_else(|| EditError::from_message("the file has just changed; try again"))?;
+        let files = match answer {
+            Answer::PutBack => vec![(name.clone(), Some(restored).filter(|file| !file.is_empty()))],
+            Answer::LeaveOut => self.restore_scenes_of_returned_slides(&name, &deck.content),
         };
-        let restored = restored.ok_or_else(|| {
-            EditError::from_message(format!(
-                "this text no longer fits into `{label}`; copy it, and paste it where it belongs"
-            ))
-        })?;
-        transaction.overwrite_file(&self.name, Some(restored));
-        Ok(EditOutcome::new(label))
-    }
-}
 
-/// Lists the cells or lines that the editor has written, and from which a save has removed a word
-/// that was typed there. `edits` and `save` are pairs of an earlier and a later version of a file.
-pub fn find_lost_texts(
-    merger: &FileMerger<'_>,
-    edits: &[[&[u8]; 2]],
-    [old, new]: [&[u8]; 2],
-) -> Vec<String> {
-    let mut removed = Difference::new(merger, old, new);
-    if removed.words.is_empty() {
-        return Vec::new();
-    }
-    let mut typed = Difference::default();
-    for [before, after] in edits {
-        let added = Difference::new(merger, after, before);
-        typed.texts.extend(added.texts);
-        typed.words.extend(added.words);
-    }
-
-    // This title is there to be replaced.
-    typed.texts.retain(|text| text != NEW_TITLE);
-
-    let is_lost = |word: &&str| typed.words.contains(*word) && removed.words.contains(*word);
-    removed
-        .texts
-        .retain(|text| typed.texts.contains(text) && split_words(text).iter().any(is_lost));
-    removed.texts
-}
-
-/// What one version of a file has more often than another.
-#[derive(Default)]
-struct Difference {
-    /// Its cells or lines, in the order of the file.
-    texts: Vec<String>,
-    words: BTreeSet<String>,
-}
-
-impl Difference {
-    fn new(merger: &FileMerger<'_>, one: &[u8], other: &[u8]) -> Difference {
-        let (one, other) = (merger.list_texts(one), merger.list_texts(other));
-        Difference {
-            words: subtract(list_words(&one), list_words(&other))
-                .into_iter()
-                .map(String::from)
-                .collect(),
-            texts: subtract(one, other),
+        let mut transaction = Transaction::new(deck);
+        for (name, bytes) in files {
+            transaction.overwrite_file(&name, bytes);
         }
-    }
-}
-
-fn list_words(texts: &[String]) -> Vec<&str> {
-    let words = texts.iter().flat_map(|text| split_words(text));
-    words.filter(|word| !word.trim().is_empty()).collect()
-}
-
-/// Removes one of `items` for each equal one in `others`.
-fn subtract<T: Ord>(mut items: Vec<T>, others: Vec<T>) -> Vec<T> {
-    let mut counts: BTreeMap<T, usize> = BTreeMap::new();
-    for other in others {
-        *counts.entry(other).or_default() += 1;
-    }
-    items.retain(|item| match counts.get_mut(item) {
-        Some(count) if *count > 0 => {
-            *count -= 1;
-            false
+        let changes = transaction.commit(write)?;
+        if let (Answer::LeaveOut, Some(log)) = (answer, self.logs.get_mut(&name)) {
+            log.leave_out();
         }
-        _ => true,
-    });
-    items
+        let label = deck.content.display_name(&name).to_string();
+        self.record_edit(label.clone(), changes, deck, None);
+        Ok(label)
+    }
+
+    /// Deleting a slide also removes its scene. Returns the other files as the slides need them
+    /// that an older copy of `table` has brought back.
+    fn restore_scenes_of_returned_slides(
+        &self,
+        table: &str,
+        content: &Folder,
+    ) -> Vec<(String, Option<Vec<u8>>)> {
+        let mut restored = Folder::default();
+        let deletions = self.undo_stack.iter().rev();
+        for entry in deletions.filter(|entry| has_deleted_returned_row(entry, table, content)) {
+            for change in entry.changes.iter().filter(|change| change.name != table) {
+                let current = content.files.get(&change.name).cloned().unwrap_or_default();
+                restored.files.entry(change.name.clone()).or_insert(current);
+                if let Some(Some(bytes)) = revert_file(entry, change, &restored) {
+                    restored.files.insert(change.name.clone(), bytes);
+                }
+            }
+        }
+        let files = restored.files.into_iter();
+        files.map(|(name, bytes)| (name, Some(bytes))).collect()
+    }
+}
+
+/// Returns whether an edit of several files has removed a row from `table` that is there again.
+fn has_deleted_returned_row(entry: &Entry, table: &str, content: &Folder) -> bool {
+    let change = entry.changes.iter().find(|change| change.name == table);
+    let Some(change) = change.filter(|_| entry.changes.len() > 1) else {
+        return false;
+    };
+    let merger = FileMerger::new(content, table);
+    let versions = [
+        &change.before,
+        &change.after,
+        &content.files.get(table).cloned(),
+    ];
+    let [Some(before), Some(after), Some(current)] =
+        versions.map(|bytes| Some(merger.read_grid(bytes.as_ref()?)?.rows))
+    else {
+        return false;
+    };
+    let [after, current] =
+        [after, current].map(|rows| list_destinations(&match_rows(&before, &rows), before.len()));
+    let mut fates = after.iter().zip(&current);
+    fates.any(|(after, current)| after.is_none() && current.is_some())
+}
+
+fn read_file<'c>(content: &'c Folder, name: &str) -> &'c [u8] {
+    content.files.get(name).map_or(&[], Vec::as_slice)
 }
