@@ -316,6 +316,7 @@ pub struct GradeOptions {
     /// A CSV, TSV, Excel or ODS file with the IDs and the links
     pub table: PathBuf,
     /// The CSV or TSV file to write [default: TABLE-graded.csv]
+    #[arg(value_parser = parse_grades_path)]
     pub file: Option<PathBuf>,
     /// The name of the column with the students' IDs
     #[arg(long, value_name = "COLUMN", default_value = "id")]
@@ -424,6 +425,13 @@ fn parse_link(text: &str) -> Result<ExitLink, String> {
 fn parse_png_path(text: &str) -> Result<PathBuf, &'static str> {
     let is_png = text.to_lowercase().ends_with(".png");
     (is_png.then(|| text.into())).ok_or("the file name must end in `.png`")
+}
+
+fn parse_grades_path(text: &str) -> Result<PathBuf, &'static str> {
+    let name = text.to_lowercase();
+    let is_table = name.ends_with(".csv") || name.ends_with(".tsv");
+    (is_table.then(|| text.into()))
+        .ok_or("the file name must end in `.csv` or `.tsv`; Excel and LibreOffice open both")
 }
 
 /// Parses `WIDTHxHEIGHT`.

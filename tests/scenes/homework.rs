@@ -249,6 +249,36 @@ fn leading_zeros_tell_two_students_of_one_list_apart() {
 }
 
 #[test]
+fn same_run_counts_each_student_once() {
+    // Each case is the IDs in the table, those in their links, and the cell `same run`.
+    let two = "group 1 (2 students)";
+    for (listed, typed, expected) in [
+        (["S1@uni.example", "ś1", ""], ["s1"; 3], ""),
+        (["42", "42@uni.example", ""], ["0042"; 3], ""),
+        (["s1", "S1@uni.example", "42"], ["s1", "s1", "0042"], two),
+        (["", "", ""], ["s1", "s1", "0042"], two),
+        (
+            ["s1@a.example", "s1@b.example", "S1@A.example"],
+            ["s1"; 3],
+            two,
+        ),
+    ] {
+        let mut table = "id,link\n".to_string();
+        for (listed, typed) in listed.iter().zip(typed) {
+            let mut rows = FROZEN_LINKS.lines().filter_map(|row| row.split_once(','));
+            let (_, link) = rows.find(|(id, _)| *id == typed).expect("it is there");
+            table += &format!("{listed},{link}\n");
+        }
+        for row in grade(&make_deck(&[]), &table) {
+            assert!(
+                row.contains(&format!(",reached,3,{expected},")),
+                "{listed:?}: {row}"
+            );
+        }
+    }
+}
+
+#[test]
 fn a_name_may_be_spelled_with_plain_letters() {
     let text = "1/two-logs/s_c3_b8ren//0";
     let link = format!("#homework={text}/{:08x}", checksum(text));
@@ -526,6 +556,9 @@ fn grading_never_overwrites_an_earlier_result() {
         (&["two-logs", "a.csv"][..], 0, "5 rows in a-graded-2.csv"),
         (&["two-logs", "a.csv"], 0, "5 rows in a-graded-2.csv"),
         (&["two-logs", "a.csv", "a.csv"], 3, "already exists"),
+        (&["two-logs", "a.csv", "out.xlsx"], 2, "`.csv` or `.tsv`"),
+        (&["two-logs", "a.csv", "out"], 2, "`.csv` or `.tsv`"),
+        (&["two-logs", "a.csv", "out.TSV"], 0, "5 rows in out.TSV"),
         (&["two-log", "a.csv"], 1, "`two-logs`"),
         (
             &["two-logs", "b.csv"],

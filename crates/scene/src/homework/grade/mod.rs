@@ -9,7 +9,7 @@ pub use verdict::LinkVerdict;
 use crate::homework::describe_moves_without_numbers;
 use crate::homework::grade::likely_cause::find_likely_cause;
 use crate::homework::grade::student_id::{
-    Agreement, compare_ids, normalize_id, normalize_id_keeping_zeros,
+    Agreement, Roster, Student, compare_ids, normalize_id, normalize_id_keeping_zeros,
 };
 use crate::homework::grade::verdict::{Grade, GradedRun, Submission};
 use crate::homework::hand_in::{self, HandIn};
@@ -124,7 +124,7 @@ impl HomeworkTask<'_> {
 
         Submission {
             grade: self.grade_cell(&id, &text),
-            id: normalize_id_keeping_zeros(&id),
+            id,
             text,
             others: cells,
         }
@@ -187,13 +187,18 @@ impl HomeworkTask<'_> {
             }
         };
         let description = describe_moves_without_numbers(play, &link.moves[..n_moves]);
+        let (student, note) = match agreement {
+            Agreement::Probable => (
+                &*link.student,
+                format!("made with the ID “{}”", link.student),
+            ),
+            _ => (student, String::new()),
+        };
         Grade {
             verdict,
-            note: match agreement {
-                Agreement::Probable => format!("made with the ID “{}”", link.student),
-                _ => String::new(),
-            },
+            note,
             run: Some(GradedRun {
+                student: student.to_string(),
                 n_moves,
                 description,
             }),
@@ -259,17 +264,18 @@ fn find_task<'a>(
 
 /// Returns the cells of [`RESULT_COLUMNS`] for each row.
 fn format_grades(submissions: &[Submission]) -> Vec<[String; 4]> {
-    let mut n_rows: BTreeMap<&str, usize> = BTreeMap::new();
-    let mut students_by_run: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    let roster = Roster::new(submissions.iter().map(|row| row.id.as_str()));
+    let mut n_rows: BTreeMap<Student, usize> = BTreeMap::new();
+    let mut students_by_run: BTreeMap<&str, BTreeSet<Student>> = BTreeMap::new();
     for Submission { id, grade, .. } in submissions {
-        *n_rows.entry(id).or_default() += 1;
+        *n_rows.entry(roster.identify(id)).or_default() += 1;
         if let Some(run) = &grade.run
             && run.n_moves > 0
         {
             students_by_run
                 .entry(&run.description)
                 .or_default()
-                .insert(id);
+                .insert(roster.identify(&run.student));
         }
     }
 
@@ -289,8 +295,8 @@ fn format_grades(submissions: &[Submission]) -> Vec<[String; 4]> {
         }
 
         let mut note = grade.note.clone();
-        let count = n_rows[id.as_str()];
-        if id.is_empty() {
+        let count = n_rows[&roster.identify(id)];
+        if normalize_id(id).is_empty() {
             add_note(&mut note, "this row has no ID");
         } else if count > 1 {
             add_note(&mut note, &format!("this ID has {count} rows"));

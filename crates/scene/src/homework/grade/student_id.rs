@@ -1,5 +1,6 @@
 //! Compares the ID in a class list with the one that a student has typed.
 
+use std::collections::{BTreeMap, BTreeSet};
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
@@ -32,6 +33,60 @@ pub(crate) enum Agreement {
     /// The list has lost a part of the ID, and the rest agrees.
     Probable,
     Different,
+}
+
+/// Tells which IDs of a table belong to one student. As in [`compare_ids`], a student may leave out
+/// leading zeros and an email domain, so these count only where they tell two students apart.
+#[derive(Default)]
+pub(crate) struct Roster {
+    /// What the table adds to each ID without zeros and domain.
+    spellings: BTreeMap<String, Spellings>,
+}
+
+#[derive(Default)]
+struct Spellings {
+    with_zeros: BTreeSet<String>,
+    domains: BTreeSet<String>,
+}
+
+/// A value that is equal for all IDs of one student.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Student {
+    name: String,
+    domain: Option<String>,
+}
+
+impl Roster {
+    pub fn new<'a>(ids: impl Iterator<Item = &'a str>) -> Roster {
+        let mut roster = Roster::default();
+        for id in ids {
+            let Student { name, domain } = split_id(id);
+            let spellings = roster.spellings.entry(normalize_id(&name)).or_default();
+            spellings.with_zeros.insert(name);
+            spellings.domains.extend(domain);
+        }
+        roster
+    }
+
+    pub fn identify(&self, id: &str) -> Student {
+        let Student { name, domain } = split_id(id);
+        let short_name = normalize_id(&name);
+        let spellings = self.spellings.get(&short_name);
+        let needs_zeros = spellings.is_some_and(|known| known.with_zeros.len() > 1);
+        let needs_domain = spellings.is_none_or(|known| known.domains.len() > 1);
+        Student {
+            name: if needs_zeros { name } else { short_name },
+            domain: domain.filter(|_| needs_domain),
+        }
+    }
+}
+
+fn split_id(id: &str) -> Student {
+    let domain = id.split_once('@').map(|(_, domain)| domain);
+    Student {
+        name: normalize_id_keeping_zeros(without_domain(id)),
+        domain: domain.map(normalize_id_keeping_zeros),
+    }
 }
 
 /// Compares the ID in a link with that in the list. One may be the other as an email address.

@@ -44,6 +44,8 @@ pub(crate) struct Grade {
 
 /// The moves of a link, up to the one that reaches the goal.
 pub(crate) struct GradedRun {
+    /// The ID of the row, or that of the link if the row has lost some or all of it.
+    pub student: String,
     pub n_moves: usize,
     /// A text that is the same for runs that differ only in the numbers of their actors.
     pub description: String,
@@ -61,7 +63,7 @@ impl Grade {
 
 /// A row of the table with its result.
 pub(crate) struct Submission {
-    /// The ID, normalized.
+    /// The cell with the ID.
     pub id: String,
     /// The cell with the link.
     pub text: String,
