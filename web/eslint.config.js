@@ -92,7 +92,7 @@ const PAST_THE_SOURCE = [
   "diagram/tools.js",
   "draw/sequence_diagram.js",
   // Games search for dead ends, renumber actors, and keep moves as links.
-  "games/{dead_end,homework,kept_moves}.js",
+  "games/{dead_end,homework}.js",
   // Only a few pages have these, and whatever the source uses is on every page.
   "{buttons,cover}.js",
   "parts/{guess,lists}.js",

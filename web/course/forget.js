@@ -4,7 +4,7 @@ import { COURSE } from "../shared/links.js";
 /** A key that belongs to a folder: `synod-homework /raft/ …`, or `synod-run /raft/3.html`. */
 const KEY_WITH_FOLDER = /^synod-\w+ (\/(?:\S*\/)?)/;
 
-const HOMEWORK_KEY = /^synod-(homework|solved|student) /;
+const HOMEWORK_KEY = /^synod-(homework|earlier|solved|student) /;
 
 /** @type {(isOurs: (folder: string) => boolean, keepsHomework: boolean) => void} */
 export function forgetReader(isOurs, keepsHomework) {

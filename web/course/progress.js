@@ -38,7 +38,8 @@ function readDeck(place) {
   /** @type {(slide: string, label?: string) => HTMLElement} */
   const linkToRetry = (slide, label) => {
     const { href, n } = locate(slide);
-    const link = make("a", { href }, wrong[slide]);
+    const [question, variant] = [wrong[slide]].flat();
+    const link = make("a", { href: variant ? `${href}#variant=${variant}` : href }, `${question}`);
     // The slide would open with the wrong guess already chosen.
     link.onclick = () => keepGuess(`${n}`, undefined, path);
     return make("li", {}, make("b", {}, label ?? `${n}`), link);

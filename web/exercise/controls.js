@@ -11,7 +11,7 @@
  * @property {number} focus the part whose reason is shown
  * @property {(part: number) => boolean} isMissed
  * @property {(part: number) => void} explain
- * @property {() => void} changed
+ * @property {(part: number, answer: string) => void} give
  * @property {() => void} check
  *
  * @typedef {[controls: HTMLElement[], update: () => void]} Controls
@@ -55,8 +55,7 @@ function makeOptions({ parts }, answers, overlay) {
     const button = makeButton(copyOf(part.label));
     button.onclick = () => {
       if (answers.isChecked) return answers.explain(nth);
-      answers.given[nth] = answers.given[nth] === "yes" ? "" : "yes";
-      answers.changed();
+      answers.give(nth, answers.given[nth] === "yes" ? "" : "yes");
     };
     const actor = part.actor && find(`main > .stage [data-actor="${part.actor}"]`);
     const sign = make("span", { class: "sign", "aria-hidden": "true" });
@@ -101,7 +100,7 @@ function makeYesAndNo({ parts: [{ solution }] }, answers) {
     const button = makeButton([label]);
     button.onclick = () => {
       if (answers.isChecked) return;
-      answers.given[0] = values[nth];
+      answers.give(0, values[nth]);
       answers.check();
     };
     return button;
@@ -135,7 +134,7 @@ function makeFields({ parts }, answers, overlay) {
     const field = makeField(part, width);
     const shown = make("button", {});
     shown.onclick = () => answers.explain(nth);
-    field.oninput = field.onchange = () => (answers.given[nth] = field.value);
+    field.oninput = field.onchange = () => answers.give(nth, field.value);
     field.onkeydown = (/** @type {KeyboardEvent} */ event) => {
       if (event.key !== "Enter") return;
       event.preventDefault();

@@ -2,6 +2,9 @@
  * An exercise on its page: the current variant, the reader's answers, and what is said about them.
  * Its address is `#variant=3`, followed by what is picked, checked, explained, watched and typed.
  *
+ * An address without a variant opens the exercise as the reader has left it. Links, Reset and
+ * *Another one* show other answers or none, and a button then leads back to the reader's own.
+ *
  * @import { Answers } from "./controls.js"
  */
 import { changeAddress } from "../shared/address.js";
@@ -11,10 +14,12 @@ import { sceneFrom } from "../player/simulation/scene.js";
 import { DO } from "../reader/actions.js";
 import { markWaiting, markWay, WITHIN } from "../reader/go.js";
 import { recordAnswer } from "../reader/progress.js";
+import { watchReturns } from "../reader/returns.js";
 import { isStaying } from "../reader/stay.js";
 import { HEAR, hereName, inTalk, isAbove, tellTalk } from "../reader/talk.js";
 import { fill, word } from "../shared/words.js";
 import { makeControls } from "./controls.js";
+import { KeptAnswers } from "./kept_answers.js";
 import { Overlay } from "./overlay.js";
 import { copyOf, isRight, readVariant } from "./variant.js";
 import { Playback } from "./watch.js";
@@ -42,6 +47,7 @@ export class Exercise {
   #wire = JSON.parse(find("#scene").textContent);
   #sceneData = decodeScene(this.#wire);
   #explanations = this.#wire.variants.map(decodeVariant);
+  #kept = new KeptAnswers();
   #overlay = new Overlay();
   #caption = [...find("[role=status]").childNodes];
   /** @type {Playback | undefined} */
@@ -54,6 +60,7 @@ export class Exercise {
   #buttons = {
     check: this.#makeButton(() => this.#submit()),
     watch: this.#makeButton(() => this.#watch(!this.#playback)),
+    restore: this.#makeButton(() => this.#restore()),
     another: this.#makeButton(() => this.#open(`#variant=${this.#nth + 2}`, true)),
   };
 
@@ -67,12 +74,23 @@ export class Exercise {
     find(".exercise > .ask").id = "ask";
     find("main > h1")?.after(this.#headline);
     this.#buttons.another.textContent = word("exercise_another");
+    this.#buttons.restore.textContent = word("exercise_restore");
 
     Object.assign(WITHIN, { next: () => this.#move(1), prev: () => this.#move(-1) });
     DO.reset = () => this.#open(`#variant=${this.#nth + 1}`, true);
-    HEAR.run = (address) => this.#open(address);
-    addEventListener("hashchange", ({ newURL }) => this.#open(newURL));
-    this.#open(location.href);
+    HEAR.run = (address) => this.#follow(address);
+    addEventListener("hashchange", ({ newURL }) => {
+      // Other fragments lead to parts of the page, or belong to the slide above it.
+      if (newURL.includes("#variant=") && !isStaying()) this.#open(newURL);
+    });
+    watchReturns(() => this.#follow(location.href));
+    this.#follow(location.href);
+  }
+
+  /** @param {string} address */
+  #follow(address) {
+    const place = address.includes("#variant=") ? "" : this.#kept.place();
+    this.#open(place || address, !!place);
   }
 
   /** @param {() => void} onclick */
@@ -111,6 +129,7 @@ export class Exercise {
     const picks = /\/picked-([yn_]+)/.exec(rest)?.[1] ?? "";
     const values = decodeTyped(typed);
     this.given = parts.map((_, nth) => ({ y: "yes", n: "no" })[picks[nth]] ?? values[nth] ?? "");
+    this.#kept.addAnswer(this.#nth, this.given);
     const [isChecked, focus = 1] = /answer(?:-(\d+))?/.exec(rest) ?? [];
     this.isChecked = !!isChecked;
     this.focus = Math.min(Math.max(Number(focus), 1), parts.length) - 1;
@@ -147,12 +166,34 @@ export class Exercise {
       this.#options.replaceChildren(...controls);
       this.#updateControls = update;
     }
-    this.changed(isShared);
+    this.#changed(isShared);
+  }
+
+  /** @param {number} part @param {string} answer */
+  give(part, answer) {
+    // A field also reports its text when it loses the focus.
+    if (this.given[part] === answer) return;
+    const edited = this.given;
+    this.given = edited.map((text, nth) => (nth === part ? answer : text));
+    this.#kept.saveAnswer(this.#nth, this.given, edited);
+    this.#changed();
+  }
+
+  #restore() {
+    const other = this.#kept.findOther(this.#nth, this.given);
+    if (!other) return;
+    this.#kept.saveAnswer(other.variant, other.given);
+    this.#open(`#variant=${other.variant + 1}/typed-${encodeTyped(other.given)}`, true);
+    // The button may be hidden now.
+    this.#buttons.check.focus();
   }
 
   /** Unlike Next, the button judges an answer in which no option is picked. */
   #submit() {
-    if (this.#variant().kind === "options" && !this.given.some(Boolean)) this.given.fill("no");
+    if (this.#variant().kind === "options" && !this.given.some(Boolean)) {
+      this.given = this.given.map(() => "no");
+      this.#kept.saveAnswer(this.#nth, this.given);
+    }
     this.check();
   }
 
@@ -162,9 +203,9 @@ export class Exercise {
     const hasTried = this.given.some(Boolean);
     const wrong = parts.findIndex((_, nth) => hasTried && !this.#isRight(nth));
     this.focus = wrong >= 0 ? wrong : Math.max(0, parts.findIndex((it) => it.solution === "no"));
-    if (hasTried) recordAnswer(hereName(), wrong < 0);
+    if (hasTried) recordAnswer(hereName(), wrong < 0, this.#nth + 1);
     const hadFocus = document.activeElement?.closest(".actions, .blank");
-    this.changed();
+    this.#changed();
     // The control that had the focus is hidden now.
     if (hadFocus) this.#buttons.another.focus();
   }
@@ -173,7 +214,7 @@ export class Exercise {
   explain(part) {
     this.focus = part;
     if (this.#playback) this.#watch();
-    else this.changed();
+    else this.#changed();
   }
 
   /** Goes on or back within the slide, and returns whether it could. @param {1 | -1} by */
@@ -184,15 +225,15 @@ export class Exercise {
     else if (by > 0) this.check();
     else {
       this.isChecked = false;
-      this.changed();
+      this.#changed();
     }
     return true;
   }
 
   /** Draws everything but the picture, and keeps the address up to date. */
-  changed(isShared = true) {
+  #changed(isShared = true) {
     const { kind, parts } = this.#variant();
-    const { check, watch, another } = this.#buttons;
+    const { check, watch, restore, another } = this.#buttons;
     this.#updateControls();
     const position = { n: this.#nth + 1, all: this.#variants.length };
     this.#count.textContent = fill(word("exercise_count"), position);
@@ -202,6 +243,7 @@ export class Exercise {
     another.classList.toggle("main", this.isChecked);
     watch.textContent = word(this.#playback ? "exercise_back" : "exercise_watch");
     watch.hidden = !this.isChecked || parts[this.focus].run === undefined;
+    restore.hidden = !!this.#playback || !this.#kept.findOther(this.#nth, this.given);
     if (!this.#playback) this.#tell(this.isChecked ? this.#feedback() : this.#caption);
 
     find("main").dataset.answered = `${this.isChecked}`;
@@ -246,6 +288,9 @@ export class Exercise {
     const hash = `#variant=${this.#nth + 1}${/[yn]/.test(picks) ? `/picked-${picks}` : ""}` +
       `${this.isChecked ? `/answer-${this.focus + 1}` : ""}${this.#playback ? "/watch" : ""}` +
       (hasTyped ? `/typed-${encodeTyped(this.given)}` : "");
+    // An answer that has only been revealed is no work, and would spoil the next visit.
+    this.#kept.savePlace(this.given.some(Boolean) ? hash : `#variant=${this.#nth + 1}`);
+
     const embed = document.documentElement.dataset.embed === "" ? "#embed" : "";
     if (isAbove) tellTalk({ do: "moved", hash });
     else if (!inTalk && !isStaying()) changeAddress("replaceState", history.state, embed + hash);

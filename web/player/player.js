@@ -46,6 +46,7 @@ import { pressKept } from "../reader/keys.js";
 import { start } from "../reader/start.js";
 import { startSummary } from "../reader/summary.js";
 import { startTabs } from "../reader/tabs.js";
+import { isReadInOneFile } from "../reader/talk.js";
 import { addressKeeper } from "../slide/address.js";
 import { clockOf } from "../slide/clock.js";
 import { Controls } from "./controls/controls.js";
@@ -73,20 +74,19 @@ export function startPage(parts) {
 /** @param {Parts} parts */
 function startPlayer(parts) {
   const scene = prepare(JSON.parse(find("#scene").textContent));
+  // The window of a single file would open the last run that it has heard of, in place of the
+  // student's saved moves. Outside a talk, it has no other use for it.
+  const isShared = !scene.homework || !isReadInOneFile();
   const redraw = () => page.draw();
   const run = new Run(simulatedSource(scene), ({ isNews }) => {
     redraw();
     updateAddress();
     wakeClock();
-    if (isNews) share(run, links);
+    if (isNews && isShared) share(run, links);
   });
   const links = linksOf(scene, run);
   const page = new Page({ scene, run, links, parts, redraw });
-  const updateAddress = addressKeeper(() => {
-    // What a student hands in takes the place of an ordinary link to a run.
-    const hash = links.address();
-    return (hash.startsWith("#run") && page.handIn()) || hash;
-  });
+  const updateAddress = addressKeeper(() => page.homeworkAddress() || links.address());
   const wakeClock = clockOf(run, redraw);
 
   // These may draw or change the run at once, so everything above has to exist.
@@ -132,9 +132,9 @@ class Page {
     else this.#drawStep(state);
   }
 
-  /** The fragment of the link that a student hands in. It is "" except in homework. */
-  handIn() {
-    return this.#games.handIn();
+  /** A link to hand in, which takes the place of an ordinary link to the run, or else "". */
+  homeworkAddress() {
+    return this.#games.address();
   }
 
   #currentState() {

@@ -3,13 +3,14 @@
  * Nothing is sent anywhere. `web/course/progress.js` shows it.
  *
  * A slide is stored as its page and its key, `4.html 9c1f3a`, because pages may be named by their
- * position. Format 1 has no keys.
+ * position. Format 1 has no keys, and formats 1 and 2 have no variants.
  *
  * @typedef {object} Progress
  * @property {string} at the slide that was seen last
  * @property {number} time when that was
  * @property {string[]} seen all slides that were seen
- * @property {Record<string, string>} wrong the question on each slide to try again
+ * @property {Record<string, string | [question: string, variant: number]>} wrong the question on
+ *   each slide to try again, and for an exercise the number of its variant
  * @property {boolean} [hasEnded] whether a slide was seen that was the last at the time
  */
 import { FOLDER } from "../shared/links.js";
@@ -64,11 +65,12 @@ export const recordVisit = (page, isLast) => changeProgress((progress) => {
   if (page !== "index.html" && !isLookup) Object.assign(progress, { at, time: Date.now() });
 });
 
-/** @type {(page: string, isRight: boolean) => void} */
-export const recordAnswer = (page, isRight) => changeProgress(({ wrong }) => {
+/** @type {(page: string, isRight: boolean, variant?: number) => void} */
+export const recordAnswer = (page, isRight, variant) => changeProgress(({ wrong }) => {
   const key = ownKey();
   for (const slide in wrong) {
     if (slide === page || slide.endsWith(` ${key}`)) delete wrong[slide];
   }
-  if (!isRight) [wrong[nameSlide(page, key)]] = document.title.split(" · ");
+  const [question] = document.title.split(" · ");
+  if (!isRight) wrong[nameSlide(page, key)] = variant ? [question, variant] : question;
 });

@@ -264,7 +264,9 @@ export function startStaying() {
     remember("");
     if (isOwn) return uncover();
 
-    [hash = ""] = /#(run|play|beat).*/.exec(location.hash) || [];
+    // A student's own homework opens from the browser's storage, where it may have grown.
+    const kept = state.isOwnHomework ? "" : location.hash;
+    [hash = ""] = /#(run|play|beat|variant|homework).*/.exec(kept) || [];
     shown = { ...shown, name, simulates, run: hash, view: 0, guess: -1 };
     showSlide(name, simulates);
   });

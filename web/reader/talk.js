@@ -18,6 +18,9 @@ export const isAbove = window.name === "synod-above";
  */
 export const inTalk = isAbove || /^synod-(talk|preview)/.test(window.name);
 
+/** Whether somebody reads the slide in a deck of one file, outside a talk. */
+export const isReadInOneFile = () => window.name === "synod-talk-reader";
+
 /** Whether the slide is in one of the two windows of a talk. */
 const isInTalkWindow = /^synod-talk(-presenter)?$/.test(window.name);
 /** Whether a speaker shows the slide, in two windows or in full screen. */

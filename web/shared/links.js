@@ -13,6 +13,10 @@ function folderOf(address) {
 /** The folder of this deck. */
 export const FOLDER = folderOf("");
 
+/** Names this deck. Several decks of one file each can be in the same folder. */
+export const nameDeck = () =>
+  (location.protocol === "about:" ? document.baseURI.split("#")[0] : FOLDER);
+
 /** The folder of its course, or else its own. */
 export const COURSE = folderOf(document.body.dataset.front ?? "");
 

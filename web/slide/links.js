@@ -4,7 +4,7 @@
  *
  * @import { PageRun, RunLinks } from "./page_run.js"
  */
-import { FOLDER } from "../shared/links.js";
+import { nameDeck } from "../shared/links.js";
 import { LEAVING } from "../reader/go.js";
 import { isStaying } from "../reader/stay.js";
 import { HEAR, hereName, tellTalk } from "../reader/talk.js";
@@ -25,9 +25,7 @@ export function share(run, links) {
  * @type {(run: PageRun, links: RunLinks) => string}
  */
 function keepAcrossSlides(run, links) {
-  // Several decks of one file each can be in the same folder.
-  const deck = location.protocol === "about:" ? document.baseURI.split("#")[0] : FOLDER;
-  const key = `synod-run ${deck}${hereName()}`;
+  const key = `synod-run ${nameDeck()}${hereName()}`;
 
   // The browser can go back to this page as it was left, and then it still has the run itself.
   const forget = () => isStaying() || stored(key, "");

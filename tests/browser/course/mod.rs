@@ -3,6 +3,7 @@
 mod addresses;
 pub mod demos;
 pub mod hosts;
+mod kept_work;
 pub mod lessons;
 mod old_links;
 pub mod reading;
@@ -23,6 +24,11 @@ in_engine! { chromium, CHROMIUM:
     addresses::kept_run_stays_with_its_file,
     hosts::pages_do_without_frames_or_say_why_not,
     hosts::trimmed_page_plays_and_minified_one_says_why_not,
+    kept_work::only_a_different_move_changes_saved_moves,
+    kept_work::solution_is_handed_in_after_an_experiment,
+    kept_work::address_keeps_the_moves_if_storage_is_blocked,
+    kept_work::typed_answers_stay,
+    kept_work::to_try_again_opens_the_missed_variant,
     lessons::front_page_links_to_every_lesson,
     lessons::front_page_pictures_play_on_click,
     lessons::last_slide_leads_to_the_next_lesson,
@@ -38,6 +44,7 @@ in_engine! { chromium, CHROMIUM:
     reading::pages_of_a_course_are_accessible,
     stored_data::stored_data_of_the_first_format_opens_and_is_cleared,
     stored_data::stored_data_of_the_second_format_opens_and_is_cleared,
+    stored_data::stored_data_of_the_third_format_opens_and_is_cleared,
     stored_data::cover_of_a_lesson_clears_only_its_progress,
 }
 

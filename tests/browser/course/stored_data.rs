@@ -2,6 +2,7 @@
 //! `tests/kept/` says what its data means.
 
 use super::hosts::{number_in_raft, serve};
+use super::kept_work::read_hand_in_link;
 use crate::studio::host::Host;
 use serde_json::{Value, json};
 use std::fs;
@@ -109,6 +110,38 @@ pub async fn stored_data_of_the_second_format_opens_and_is_cleared(browser: &mut
     clear_progress(browser, ".resume button").await;
     let left = browser.eval("Object.keys(localStorage)").await;
     assert_eq!(left, json!([]));
+}
+
+pub async fn stored_data_of_the_third_format_opens_and_is_cleared(browser: &mut Browser) {
+    let kept = include_str!("../../kept/third-reader-storage.json");
+    let host = serve(browser, "", &["raft"]);
+    restore(browser, &host, kept).await;
+
+    browser.open(&host.url("/raft/19.html")).await;
+    browser.wait_until_settled().await;
+    assert_text(browser, ".homework output", "1 move").await;
+    let link = read_hand_in_link(browser).await;
+    assert!(link.ends_with("/a9b2db17f2/155f9e03"), "{link}");
+    browser.click(".homework .saved").await;
+    let runs = "[...document.querySelectorAll('.saved-runs li')].map((run) => run.textContent)";
+    let expected = [
+        "✓ Solution: 9 moves",
+        "Latest run: 1 move",
+        "Earlier run: 2 moves",
+        "Earlier run: 6 moves",
+    ];
+    assert_eq!(browser.eval(runs).await, json!(expected));
+
+    browser.open(&host.url("/raft/index.html")).await;
+    let exercise = r#".progress li a[href="11.html#variant=3"]"#;
+    assert_text(browser, exercise, "Who can win the election?").await;
+    clear_progress(browser, ".progress button").await;
+    let n_keys = "Object.keys(localStorage).filter((key) => key.endsWith(' example')).length";
+    assert_eq!(browser.eval(n_keys).await, 3);
+
+    browser.open(&host.url("/")).await;
+    clear_progress(browser, ".resume button").await;
+    assert_eq!(browser.eval("Object.keys(localStorage)").await, json!([]));
 }
 
 /// The student ID belongs to the course, so a cover leaves it and all homework to the front page.

@@ -10,7 +10,7 @@
  * @property {() => GameStatus} [judge]
  * @property {() => void} draw
  * @property {() => boolean} next handles the forward button, and returns whether it has
- * @property {() => string} [handIn]
+ * @property {() => string} [address]
  *
  * @typedef {object} GameStatus
  * @property {Node[]} remarks say that the game is lost, in the place of the narrator's sentence
@@ -60,9 +60,9 @@ export class Games {
     return this.#explainIdle?.(actor) ?? "";
   }
 
-  /** The fragment of the link that a student hands in, or "". */
-  handIn() {
-    return this.#game?.handIn?.() ?? "";
+  /** The fragment that homework puts into the page's address, or "". */
+  address() {
+    return this.#game?.address?.() ?? "";
   }
 
   drawFrame() {

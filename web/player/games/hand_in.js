@@ -23,12 +23,15 @@ export const normalizeId = (typed) =>
 /** Which of a task's versions a student gets. @type {(id: string, count: number) => number} */
 export const versionIndex = (id, count) => (hash(id) >>> 8) % count;
 
+/** The moves in the fragment of an ordinary link, without their times. @param {string} run */
+export const movesOf = (run) => run.split("/")[1]?.match(/[a-z][\d-]+/g) ?? [];
+
 /**
  * Returns the fragment to hand in. `run` is that of an ordinary link to the same moves.
  * @type {(task: string, id: string, run: string, fingerprint: string) => string}
  */
 export function writeHandIn(task, id, run, fingerprint) {
-  const moves = run.split("/")[1].replace(/[\d]+(?=[a-z])/g, "");
+  const moves = movesOf(run).join(".");
   const text = [1, encodeName(task), encodeName(id), moves, fingerprint].join("/");
   return `#homework=${text}/${checksumOf(text)}`;
 }

@@ -3,15 +3,15 @@ import { fill, word } from "../../shared/words.js";
 import { make } from "../../shared/make.js";
 import { panel } from "../../reader/panels.js";
 
-/** @type {(link: string, id: string, isGoalReached: boolean) => void} */
-export function showHandInPanel(link, id, isGoalReached) {
+/** @type {(link: string, id: string, length: string, isGoalReached: boolean) => void} */
+export function showHandInPanel(link, id, length, isGoalReached) {
   const outcome = isGoalReached ? `✓ ${word("goal_reached")}` : `✕ ${word("goal_not_reached")}`;
   const linkField = make("textarea", { readonly: "", rows: "4", "aria-label": word("link") }, link);
   linkField.onfocus = () => linkField.select();
 
   const dialog = panel(
     word("hand_in"),
-    make("p", {}, outcome),
+    make("p", {}, `${outcome} (${length})`),
     make("p", {}, fill(word("send_link"), { id })),
     linkField,
     makeCopyButton(linkField),

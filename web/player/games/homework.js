@@ -5,20 +5,29 @@
  * The page contains all versions of the task. They differ in how the actors are numbered, in who
  * has crashed, and in what has happened before the first move.
  *
+ * Looking never loses work. Back, Undo, Reset and links only change what is shown. The stored moves
+ * change when the student makes a different one, or chooses a saved run, and the run that this
+ * replaces is kept, too.
+ *
  * @import { Game } from "./games.js"
+ * @import { HomeworkLink } from "./homework_address.js"
  * @import { Homework, Run, Scene, SceneData } from "../types.js"
  */
-import { counted, word } from "../../shared/words.js";
-import { find } from "../../shared/make.js";
+import { word } from "../../shared/words.js";
+import { FOLDER } from "../../shared/links.js";
+import { find, make } from "../../shared/make.js";
 import { DO } from "../../reader/actions.js";
+import { watchReturns } from "../../reader/returns.js";
 import { say } from "../../reader/say.js";
-import { normalizeId, versionIndex, writeHandIn } from "./hand_in.js";
+import { movesOf, normalizeId, versionIndex, writeHandIn } from "./hand_in.js";
 import { showHandInPanel } from "./hand_in_panel.js";
 import {
-  forgetClearedHomework, markOwnHomework, readHomeworkLink, reloadOnHomeworkLink, slideAddress,
+  forgetClearedHomework, hasOrdinaryLink, isOwnEntry, markOwnHomework, readHomeworkLink,
+  reloadOnHomeworkLink, slideAddress,
 } from "./homework_address.js";
-import { keptMovesOf } from "./kept_moves.js";
+import { includesRun, isSameRun, isSaved, KeptMoves } from "./kept_moves.js";
 import { renumbererOf } from "./renumber.js";
+import { describeLength, drawSavedButton, showSavedRuns } from "./saved_runs.js";
 import { fragment, fromFragment } from "../simulation/link.js";
 import { clicksKey } from "../simulation/moves.js";
 import { strike } from "../simulation/scene.js";
@@ -41,23 +50,28 @@ export function homeworkOf(scene, run) {
 
 /** One student's version of the task, and the moves that they have made in it. */
 class Assignment {
-  #keptMoves;
   #scene;
   #run;
   #form;
   /** @type {HTMLInputElement} */
   #idField = find(".homework input");
+  #savedButton = make("button", { class: "saved", hidden: "" });
   #taskName;
   #versions;
   /** The claims before any renumbering, as JSON. */
   #goalJson;
   #renumberTexts;
-  /** The link to hand in with which the page was opened, if any. */
+  /**
+   * The link to hand in with which the page was opened, until the student goes beyond it.
+   * @type {HomeworkLink | undefined}
+   */
   #link;
   /** The student whose work is shown. It is "" until there is one. */
-  #id;
-  /** The moves and the outcome at the last update, as text. It is "" for the opening. */
-  #lastProgress = "";
+  #id = "";
+  /** The whole run of which the page shows a beginning, as the fragment of an ordinary link. */
+  #attempt = "";
+  /** The moves and the outcome at the last update, as text. @type {string | undefined} */
+  #lastProgress;
 
   /**
    * @param {Scene} scene
@@ -73,47 +87,84 @@ class Assignment {
     this.#versions = versions;
     this.#goalJson = JSON.stringify({ claims: scene.claims, steps: scene.steps });
     this.#renumberTexts = renumbererOf(scene);
-
-    const ownId = loadOwnId();
-    const link = readHomeworkLink(ownId, (id) => this.#versionOf(id).fingerprint);
-    this.#link = link;
-    this.#id = link?.id ?? ownId;
-
-    const storageKey = () => `${this.#versionOf(this.#id).fingerprint} ${this.#id}`;
-    const linkedMoves = () => (this.#id === link?.id ? link.run : undefined);
-    this.#keptMoves = keptMovesOf(scene, run, storageKey, linkedMoves);
   }
 
   start() {
-    const run = this.#run;
-    this.#applyVersion();
-    run.reloadOpening();
-    this.#resumeMoves();
+    const run = this.#readAddress();
+    this.#run.reloadOpening();
+    // The player has yet to start, and opens an ordinary link itself.
+    if (!hasOrdinaryLink()) queueMicrotask(() => this.#open(run));
     this.#connectIdField();
-    DO.handIn = () => showHandInPanel(slideAddress() + this.handIn(), this.#id, run.isWon());
+    this.#connectButtons();
+
+    watchReturns(() => hasOrdinaryLink() || this.#startOver(this.#readAddress()));
+    addEventListener("storage", () => drawSavedButton(this.#savedButton, this.#kept()));
   }
 
   /** Makes a move again that the student has gone back from. Returns whether there is one. */
   next() {
-    return this.#keptMoves.redo();
+    const shown = this.#shownRun();
+    const whole = [this.#attempt, this.#kept().latest()]
+      .find((run) => includesRun(run, shown) && !isSameRun(run, shown));
+    const clicks = fromFragment(this.#scene, whole ?? "")?.clicks;
+    if (clicks) this.#run.replay(clicks.slice(0, movesOf(shown).length + 1));
+    return !!clicks;
   }
 
   /** Saves the moves and shows their number. Unlike a dare, it has nothing to say about them. */
   draw() {
-    const moves = this.#movesMade();
     const isWon = this.#run.isWon();
-
-    const progress = `${clicksKey(moves)}${isWon || ""}`;
-    if (this.#id) {
-      // The player first draws the opening, which must not replace the moves that were kept.
-      if (progress !== this.#lastProgress) this.#keptMoves.write(this.#movesFragment(), isWon);
-      markOwnHomework(this.#id);
-    }
+    const progress = `${clicksKey(this.#movesMade())} ${isWon}`;
+    if (progress === this.#lastProgress) return;
     this.#lastProgress = progress;
 
-    const count = counted(word("moves"), moves.length);
-    find("output", this.#form).textContent = isWon ? `✓ ${count}` : count;
+    const shown = this.#shownRun();
+    if (this.#id && movesOf(shown).length) this.#record(shown, isWon);
+
+    find("output", this.#form).textContent = `${isWon ? "✓ " : ""}${describeLength(shown)}`;
     this.#form.classList.toggle("done", isWon);
+    drawSavedButton(this.#savedButton, this.#kept());
+  }
+
+  /**
+   * The fragment for the page's address, or "" if there is no work yet. It is the link to hand in,
+   * because students copy the address as often as they use the button. It is also all that is left
+   * after a reload if storage is blocked.
+   */
+  address() {
+    const { run, fingerprint } = this.#link ?? {};
+    if (run) return this.#writeLink(run, fingerprint);
+
+    const best = this.#runToHandIn();
+    return this.#id && movesOf(best).length ? this.#writeLink(best) : "";
+  }
+
+  /** @type {(shown: string, isWon: boolean) => void} */
+  #record(shown, isWon) {
+    const [kept, wasSaved] = [this.#kept(), isSaved()];
+    if (!includesRun(this.#attempt, shown)) {
+      this.#attempt = shown;
+      if (!this.#run.mirror.isOpened()) kept.save(shown);
+    }
+    if (isWon) kept.addSolution(shown);
+    if (wasSaved && !isSaved()) say(word("storage_blocked"));
+
+    if (!includesRun(this.#link?.run ?? "", shown)) this.#link = undefined;
+    if (!this.#link) markOwnHomework(this.#id);
+  }
+
+  #kept() {
+    return new KeptMoves(FOLDER, `${this.#versionOf(this.#id).fingerprint} ${this.#id}`);
+  }
+
+  /** A solution that is shown, or else the saved one, or else the unfinished run. */
+  #runToHandIn() {
+    return this.#run.isWon() ? this.#shownRun() : this.#kept().solution() || this.#attempt;
+  }
+
+  /** @param {string} run */
+  #writeLink(run, fingerprint = this.#versionOf(this.#id).fingerprint) {
+    return writeHandIn(this.#taskName, this.#id, run, fingerprint);
   }
 
   /** @param {string} id */
@@ -135,14 +186,58 @@ class Assignment {
     this.#form.classList.toggle("begun", !!this.#id);
   }
 
-  /** Opens the moves of the link, or else those that the browser has kept. */
-  #resumeMoves() {
-    const moves = this.#link?.run ?? (this.#id && this.#keptMoves.read());
-    const resumed = fromFragment(this.#scene, moves ?? "");
+  /** Sets up the student's version, and returns the run of the link, or else their latest. */
+  #readAddress() {
+    const ownId = loadOwnId() || this.#id;
+    const link = readHomeworkLink(ownId, (id) => this.#versionOf(id).fingerprint);
+    this.#id = link?.id ?? ownId;
+    this.#applyVersion();
 
-    // The player has yet to start, and opens an ordinary link itself.
-    const isOrdinaryLink = /#(run|play)=/.test(location.hash);
-    if (resumed && !isOrdinaryLink) queueMicrotask(() => this.#run.open(resumed));
+    const kept = this.#kept();
+    const linked = link?.run ?? "";
+    if (link?.fingerprint === this.#versionOf(this.#id).fingerprint) kept.add(linked);
+    this.#attempt = kept.latest();
+
+    // An address that this page wrote may lag behind, or have the solution during another attempt.
+    const isCovered = includesRun(this.#attempt, linked) || isSameRun(kept.solution(), linked);
+    this.#link = isOwnEntry() && isCovered ? undefined : link;
+    return this.#link?.run ?? this.#attempt;
+  }
+
+  #openLatest() {
+    this.#link = undefined;
+    this.#attempt = this.#kept().latest();
+    this.#startOver(this.#attempt);
+  }
+
+  /** @param {string} run */
+  #startOver(run) {
+    // What is saved may have changed even if the moves that are shown have not.
+    this.#lastProgress = undefined;
+    // This also drops the runs to which Undo would lead, which may be those of another ID.
+    this.#run.reset();
+    this.#open(run);
+  }
+
+  /** @param {string} run */
+  #open(run) {
+    const linked = fromFragment(this.#scene, run);
+    if (linked) this.#run.open(linked);
+  }
+
+  #connectButtons() {
+    find("output", this.#form).after(this.#savedButton);
+    this.#savedButton.onclick = () => showSavedRuns(this.#kept(), (run) => {
+      this.#kept().save(run);
+      this.#openLatest();
+    });
+
+    DO.handIn = () => {
+      const run = this.#runToHandIn();
+      const isSolved = this.#run.isWon() || !!this.#kept().solution();
+      const link = slideAddress() + this.#writeLink(run);
+      showHandInPanel(link, this.#id, describeLength(run), isSolved);
+    };
   }
 
   #connectIdField() {
@@ -163,19 +258,14 @@ class Assignment {
 
   /** @param {string} typedId */
   #changeId(typedId) {
-    const run = this.#run;
     saveOwnId(typedId);
     if (typedId === this.#id) return this.#applyVersion();
 
     // Moves never pass to another ID, or a classmate's link would become one's own.
-    if (run.clicks.length) say(word("id_starts_over"));
+    if (this.#run.clicks.length) say(word("id_starts_over"));
     this.#id = typedId;
     this.#applyVersion();
-
-    const resumed = fromFragment(this.#scene, this.#keptMoves.read() ?? "");
-    // This also drops the earlier runs, to which → or Undo would lead.
-    run.reset();
-    if (resumed) run.open(resumed);
+    this.#openLatest();
   }
 
   /** The clicks so far, except those without effect, which an ordinary link may have brought. */
@@ -184,19 +274,9 @@ class Assignment {
     return clicks.filter(({ at }, index) => at <= now && !played.idle.includes(index));
   }
 
-  /** The moves as the fragment of an ordinary link. */
-  #movesFragment() {
+  /** The moves so far, as the fragment of an ordinary link. */
+  #shownRun() {
     return fragment(this.#scene, { ...this.#run.mirror.snapshot(), clicks: this.#movesMade() });
-  }
-
-  /**
-   * The fragment of the link to hand in, or "" without an ID. It is also the page's address, which
-   * students copy as often as they use the button.
-   */
-  handIn() {
-    if (!this.#id) return "";
-    const { fingerprint } = this.#versionOf(this.#id);
-    return writeHandIn(this.#taskName, this.#id, this.#movesFragment(), fingerprint);
   }
 }
 

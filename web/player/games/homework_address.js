@@ -5,6 +5,7 @@
  * @typedef {object} HomeworkLink
  * @property {string} id the student whose work it holds
  * @property {string} [run] the moves, as the fragment of an ordinary link
+ * @property {string} [fingerprint] identifies the version of the task that they were made in
  */
 import { changeAddress } from "../../shared/address.js";
 import { fill, word } from "../../shared/words.js";
@@ -40,6 +41,9 @@ export function readHomeworkLink(ownId, fingerprintOf) {
   return link;
 }
 
+/** Whether the address is a link to a run that names no student. */
+export const hasOrdinaryLink = () => /#(run|play)=/.test(location.hash);
+
 /** A link is only read while the page loads, so another one has to load it again. */
 export function reloadOnHomeworkLink() {
   addressWindow.onhashchange = ({ newURL }) => {
@@ -61,14 +65,17 @@ export function markOwnHomework(id) {
   if (isAbove && id === loadOwnId()) tellTalk({ do: "homework" });
 
   const { history } = addressWindow;
-  if (history.state?.isOwnHomework || id !== loadOwnId()) return;
+  if (isOwnEntry() || id !== loadOwnId()) return;
   changeAddress("replaceState", { ...history.state, isOwnHomework: true }, undefined, history);
 }
+
+/** Whether this page has written the address, unlike that of a link that somebody has opened. */
+export const isOwnEntry = () => !!addressWindow.history.state?.isOwnHomework;
 
 /** After *Clear my progress*, the browser's Back button must not bring the homework back. */
 export function forgetClearedHomework() {
   const { history, location } = addressWindow;
-  const isCleared = () => history.state?.isOwnHomework && !loadOwnId();
+  const isCleared = () => isOwnEntry() && !loadOwnId();
   if (isCleared()) {
     changeAddress("replaceState", null, location.href.replace(/#homework=.*/, ""), history);
   }

@@ -1,52 +1,115 @@
 /**
- * Keeps a student's moves in the browser, so that neither leaving the slide nor going back through
- * a solution loses any.
+ * Keeps one student's runs of one task in the browser: the latest, those that it has replaced, and
+ * the shortest solution. It knows nothing of the page.
  *
- * @import { Run, Scene } from "../types.js"
+ * A run is the fragment of an ordinary link, and "" is none. Nothing is cached, so each tab adds to
+ * what the others have stored.
  */
-import { FOLDER } from "../../shared/links.js";
 import { stored } from "../../shared/stored.js";
-import { fromFragment } from "../simulation/link.js";
-import { beginsWith } from "../simulation/moves.js";
+import { movesOf } from "./hand_in.js";
+
+/** The number of replaced runs that are kept. */
+const EARLIER_MAX = 20;
 
 /**
- * Moves are written as the fragment of an ordinary link.
- * @param {Scene} scene
- * @param {Run} run
- * @param {() => string} nameOfTask the version and the student, which change with the ID
- * @param {() => string | undefined} linked the moves in the address, if they are this student's
+ * What the browser has refused to store. It lasts as long as the page.
+ * @type {Map<string, string>}
  */
-export function keptMovesOf(scene, run, nameOfTask, linked) {
-  /** @type {(kind: "homework" | "solved", moves?: string) => string | null} */
-  const keep = (kind, moves) =>
-    stored(`synod-${kind} ${FOLDER} ${nameOfTask()}`, moves, "localStorage") ??
-    // Format 1 names no folder.
-    stored(`synod-${kind} ${nameOfTask()}`, undefined, "localStorage");
+const unsaved = new Map();
 
-  /** The moves up to the next, if the run has not left them. @param {string | null} [moves] */
-  const upToNext = (moves) => {
-    const made = run.clicksSoFar();
-    const { length } = made;
-    const clicks = fromFragment(scene, moves ?? "")?.clicks ?? [];
-    // The same moves have other times in a link to hand in, so times are not compared.
-    const isOnItsWay = beginsWith(clicks, made);
-    return isOnItsWay && length < clicks.length ? clicks.slice(0, length + 1) : undefined;
-  };
+/** Whether the browser has stored all runs. */
+export const isSaved = () => !unsaved.size;
 
-  return {
-    read: () => keep("homework"),
+/**
+ * Whether a run has all moves of another, at any times, and perhaps more after them.
+ * @type {(run: string, beginning: string) => boolean}
+ */
+export function includesRun(run, beginning) {
+  const moves = movesOf(run);
+  return movesOf(beginning).every((move, index) => move === moves[index]);
+}
 
-    /** @type {(moves: string, isSolved: boolean) => void} */
-    write(moves, isSolved) {
-      const solved = keep("solved", isSolved ? moves : undefined);
-      keep("homework", (upToNext(solved) && solved) || moves);
-    },
+/** @type {(one: string, other: string) => boolean} */
+export const isSameRun = (one, other) => `${movesOf(one)}` === `${movesOf(other)}`;
 
-    /** Makes the next move of the link or of the solution again. Returns whether there is one. */
-    redo() {
-      const clicks = upToNext(linked()) ?? upToNext(keep("solved"));
-      if (clicks) run.replay(clicks);
-      return !!clicks;
-    },
-  };
+/** @typedef {"homework" | "earlier" | "solved"} Kind */
+
+export class KeptMoves {
+  #folder;
+  #name;
+
+  /** @param {string} folder that of the deck @param {string} name the version and the student */
+  constructor(folder, name) {
+    this.#folder = folder;
+    this.#name = name;
+  }
+
+  latest() {
+    return this.#read("homework");
+  }
+
+  /** The newest comes first. */
+  earlier() {
+    return this.#read("earlier").split(" ").filter(Boolean);
+  }
+
+  solution() {
+    return this.#read("solved");
+  }
+
+  /** Stores a run that the student has made or chosen as the latest. @param {string} run */
+  save(run) {
+    const latest = this.latest();
+    if (includesRun(latest, run)) return;
+
+    const others = this.earlier().filter((other) => !isSameRun(other, latest));
+    this.#writeEarlier([latest, ...others].filter((other) => !includesRun(run, other)));
+    this.#write("homework", run);
+  }
+
+  /**
+   * Stores the run of a link, which may come from another browser, if that displaces nothing.
+   * @param {string} run
+   */
+  add(run) {
+    const [latest, earlier] = [this.latest(), this.earlier()];
+    if ([latest, this.solution(), ...earlier].some((kept) => includesRun(kept, run))) return;
+
+    if (includesRun(run, latest)) this.#write("homework", run);
+    else this.#writeEarlier([...earlier, run]);
+  }
+
+  /** Stores a run that reaches the goal, unless one as short is known. @param {string} run */
+  addSolution(run) {
+    const known = movesOf(this.solution());
+    if (!known.length || movesOf(run).length < known.length) this.#write("solved", run);
+  }
+
+  /** @param {string[]} runs */
+  #writeEarlier(runs) {
+    if (`${runs}` !== `${this.earlier()}`) {
+      this.#write("earlier", runs.slice(0, EARLIER_MAX).join(" "));
+    }
+  }
+
+  /** @param {Kind} kind */
+  #key(kind) {
+    return `synod-${kind} ${this.#folder} ${this.#name}`;
+  }
+
+  /** @param {Kind} kind */
+  #read(kind) {
+    return unsaved.get(this.#key(kind)) ??
+      stored(this.#key(kind), undefined, "localStorage") ??
+      // Format 1 names no folder.
+      stored(`synod-${kind} ${this.#name}`, undefined, "localStorage") ??
+      "";
+  }
+
+  /** @param {Kind} kind @param {string} value */
+  #write(kind, value) {
+    const key = this.#key(kind);
+    if (stored(key, value, "localStorage") === value) unsaved.delete(key);
+    else unsaved.set(key, value);
+  }
 }

@@ -20,6 +20,8 @@ export class Mirror {
   #branches;
   #strikes;
   #navigation;
+  /** The clicks of the link that was opened last. @type {Linked["clicks"] | undefined} */
+  #opened;
 
   /**
    * @param {Scene} scene
@@ -53,6 +55,11 @@ export class Mirror {
     return { ...this.snapshot(), now: stepEnd ?? playhead.now, isMoving };
   }
 
+  /** Whether the run has come from a link, and the reader has changed none of its clicks. */
+  isOpened() {
+    return this.#playhead.recording.clicks === this.#opened;
+  }
+
   /** Opens the run of a link, or of the other window of a talk. @param {Linked} linked */
   open({ seed, clicks, now, moves: isMoving, without }) {
     const playhead = this.#playhead;
@@ -65,6 +72,7 @@ export class Mirror {
     }
 
     this.#strikes.apply(without);
+    this.#opened = clicks;
     playhead.load(seed, clicks);
     playhead.recording.planPast(now);
     playhead.seek(now);
