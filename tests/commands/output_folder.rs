@@ -43,6 +43,23 @@ fn only_changed_files_are_written_and_only_ours_are_removed() {
 }
 
 #[test]
+fn a_new_deck_ignores_its_output_from_outside_and_builds_leave_that_alone() {
+    let folder = tempfile::tempdir().expect("a folder can be made");
+    let read = |name: &str| fs::read_to_string(folder.path().join(name)).ok();
+    for command in [&["new", "."][..], &["build"]] {
+        assert!(run_synod(folder.path(), command).status.success());
+        assert_eq!(read(".gitignore").as_deref(), Some("dist/\n"));
+        assert_eq!(read("dist/.gitignore"), None);
+    }
+
+    for name in [".gitignore", "dist/.gitignore"] {
+        fs::write(folder.path().join(name), "mine").expect("it can be written");
+        assert!(run_synod(folder.path(), &[]).status.success());
+        assert_eq!(read(name).as_deref(), Some("mine"));
+    }
+}
+
+#[test]
 fn a_page_that_somebody_else_wrote_is_not_overwritten() {
     let folder = create_temp_deck();
     let dist = folder.path().join("dist");

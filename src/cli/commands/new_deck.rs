@@ -141,7 +141,7 @@ pub fn write_deck_folder(
     )
 }
 
-/// Writes files and an empty `dist`. Fails if the folder is not empty. If they cannot be written
+/// Writes files and a `.gitignore`. Fails if the folder is not empty. If they cannot be written
 /// completely, it stays empty.
 fn write_new_folder(dir: &Path, mut files: Vec<(String, Vec<u8>)>) -> Result<(), Failure> {
     disk::create_folder_if_missing(dir)?;
@@ -157,7 +157,8 @@ fn write_new_folder(dir: &Path, mut files: Vec<(String, Vec<u8>)>) -> Result<(),
 
     let draft =
         disk::create_staging_folder(dir).map_err(|error| io_failure("write", dir, &error))?;
-    files.insert(0, ("dist/.gitignore".into(), b"*\n!.gitignore\n".into()));
+    // Inside `dist`, this file would be copied along, and keep the pages out of any repository.
+    files.insert(0, (".gitignore".into(), b"dist/\n".into()));
     for (name, bytes) in &files {
         disk::write_staged_file(&draft, dir, Path::new(name), bytes)?;
     }
