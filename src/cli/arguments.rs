@@ -518,6 +518,9 @@ pub struct Options {
     /// among any number of unrelated ones.
     #[arg(skip)]
     pub table: Option<PathBuf>,
+    /// Whether nobody has named `table`, because it is in the current folder under a usual name.
+    #[arg(skip)]
+    pub is_table_implied: bool,
     /// The folder of translations inside `content`, if the usual one is that of another table.
     #[arg(skip)]
     pub own_translations: Option<String>,

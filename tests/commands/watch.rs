@@ -577,7 +577,10 @@ fn a_watch_says_what_a_fresh_build_says() {
             ],
         ),
         // This table is not read.
-        ("slides.csv", vec![String::new(), "title\nA\n".to_string()]),
+        (
+            "slides (1).csv",
+            vec![String::new(), "title\nA\n".to_string()],
+        ),
     ];
 
     let mut now: Inputs = make_inputs(b"", "");

@@ -1,5 +1,6 @@
 //! Tests how a table becomes slides, in any format and language.
 
+mod ambiguous;
 pub mod cell_styles;
 pub mod leftovers;
 mod mixed_content;

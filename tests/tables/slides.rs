@@ -238,8 +238,7 @@ fn a_table_may_be_called_csv() {
         b"title\tsubtitle\nC\tD\n".to_vec(),
     );
     let (site, messages) = try_build(&deck);
-    assert!(page_html(&site.expect("it builds"), "index.html").contains("<h1>C</h1>"));
-    assert!(messages.contains("this table is ignored"), "{messages}");
+    assert!(site.is_none() && messages.contains("1 error"), "{messages}");
 }
 
 #[test]

@@ -152,21 +152,6 @@ fn mistakes_in_a_spreadsheet_name_its_cell() {
 }
 
 #[test]
-fn a_spreadsheet_says_which_sheet_is_read() {
-    let [slides, notes] = ["One", "Two"]
-        .map(|title| row_xml(1, &["title", "subtitle"]) + &row_xml(2, &[title, "Text"]));
-    for (names, title, message) in [
-        (["A", "B"], "One", "only the first sheet, `A`, is read"),
-        (["A", "Slides"], "Two", ""),
-    ] {
-        let book = build_xlsx(&[(names[0], &slides), (names[1], &notes), ("Empty", "")]);
-        let (site, messages) = try_build(&deck_with_table("slides.xlsx", &book));
-        assert!(page_html(&site.expect("it is a deck"), "index.html").contains(title));
-        assert!(messages.contains(message) && message.is_empty() == messages.is_empty());
-    }
-}
-
-#[test]
 fn a_slide_shows_what_its_cell_shows() {
     let cells = [
         ("0.999", "0.0%", "99.9%"),
@@ -505,12 +490,10 @@ fn a_spreadsheet_of_libreoffice_is_read_as_it_is_shown() {
         "</table:table-row table:visibility='filter'>",
         "</table:table-row>",
     );
-    let lecture = header.clone()
-        + &row(&(plain("Up") + number))
-        + &row(&(plain("Link") + &cell(link)))
-        + &hidden;
-    let archive = header + &row(&(plain("Old") + &plain("Old")));
-    let book = build_ods(&(sheet("Lecture", &lecture) + &sheet("Archive", &archive)));
+    let lecture =
+        header + &row(&(plain("Up") + number)) + &row(&(plain("Link") + &cell(link))) + &hidden;
+    let sources = row(&(plain("Title") + &plain("Author")));
+    let book = build_ods(&(sheet("Lecture", &lecture) + &sheet("Sources", &sources)));
     let (site, messages) = try_build(&deck_with_table("slides.ods", &book));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     assert!(page_html(&site, "index.html").contains(">99.9%<"));

@@ -48,6 +48,18 @@ pub trait Schema {
         Some(vec![None; found.len()])
     }
 
+    /// Whether a sheet with the columns `other` could be the table that is meant, instead of the
+    /// one with the columns `first`.
+    fn could_be_meant_instead(&self, other: &[FoundColumn], _first: &[FoundColumn]) -> bool {
+        let mut required = self.columns().iter().filter(|column| !column.optional);
+        let names = || {
+            other
+                .iter()
+                .flat_map(|found| found.header.split(':').next())
+        };
+        required.all(|column| names().any(|name| name.trim().eq_ignore_ascii_case(column.name)))
+    }
+
     /// Returns the header cell for a column that is added to a table.
     fn header_for_new_column<'a>(&self, name: &'a str) -> &'a str {
         name

@@ -28,7 +28,7 @@ pub const ROWS_MAX: usize = 100_000;
 pub const CELL_BYTES_MAX: usize = 65_536;
 
 /// The number of rows that a schema sees when it decides what the columns mean.
-const SAMPLE_ROWS_MAX: usize = 30;
+pub(crate) const SAMPLE_ROWS_MAX: usize = 30;
 
 /// The rows of a table, each with one cell per requested column.
 #[derive(Debug)]
@@ -214,6 +214,15 @@ impl Table {
 /// Parses a table. Rows that do not match the header are reported and skipped.
 pub fn parse(source: &Arc<Source>, schema: &dyn Schema, diagnostics: &mut Diagnostics) -> Table {
     reader::with_reader(source, diagnostics, |reader| parse_table(reader, schema))
+}
+
+/// Returns the columns of a table, without checking them or reading all its rows.
+pub(crate) fn find_columns(source: &Arc<Source>, schema: &dyn Schema) -> Vec<FoundColumn> {
+    if source.text.is_empty() {
+        return Vec::new();
+    }
+    let table = locate_table(source, schema);
+    table.sample_columns(&table.raw_cells_of_row_at(table.header_start))
 }
 
 /// The next row begins after the line ending, which is normalized to one byte.

@@ -10,7 +10,7 @@ use crate::cli::watch::save::save_file;
 use diagnostic::{Diagnostics, Segment, Source, format_count_with_noun, has_errors};
 use generator::site::Inputs;
 use generator::site::TRANSLATIONS_DIR;
-use generator::site::read::files::TABLE_EXTENSIONS;
+use generator::site::read::files::find_table_file;
 use generator::site::translations::find_missing_translations;
 use verify::SearchMode;
 
@@ -33,14 +33,9 @@ pub fn add_missing_translation_rows(options: &Options, language: &str) -> Result
         return Err(Failure::Content);
     }
 
-    let name = |extension| format!("{TRANSLATIONS_DIR}{language}.{extension}");
-    let existing = TABLE_EXTENSIONS
-        .map(name)
-        .into_iter()
-        .find(|name| inputs.content.files.contains_key(name));
-    let name = existing
-        .clone()
-        .unwrap_or_else(|| name(TABLE_EXTENSIONS[0]));
+    let table = format!("{TRANSLATIONS_DIR}{language}");
+    let existing = find_table_file(&inputs.content, &table);
+    let name = existing.clone().unwrap_or_else(|| format!("{table}.tsv"));
     let path = locate::path_on_disk(options, &name);
     let display_path = path.shown();
 

@@ -225,6 +225,7 @@ async fn list_lessons(State(state): State<ServerState>) -> Response {
             let options = Options {
                 content: entry.path().join("content"),
                 table: None,
+                is_table_implied: false,
                 own_translations: None,
                 table_command: None,
                 templates: None,

@@ -22,6 +22,7 @@ use generator::site::course::COURSE_FILE;
 use generator::site::read::files::TABLE_EXTENSIONS;
 use generator::site::{
     BuildOptions, Folder, Inputs, SLIDE_TABLES, TABLE_PATH_ENTRY, TRANSLATIONS_PATH_ENTRY,
+    is_slide_table,
 };
 use std::io::{self, ErrorKind};
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
@@ -147,6 +148,17 @@ fn read_deck_of_named_table(options: &Options, table: &Path) -> Result<Files, Fa
     check_folders_exist(options)?;
     let content = &options.content;
     add_settings_and_scenes(content, &mut files)?;
+    if options.is_table_implied {
+        // Another table with a usual name could be meant as well, which a build reports.
+        let is_usual = |name: &String| is_slide_table(&name.to_lowercase());
+        let is_other =
+            |name: &String| !same_file::is_same_file(content.join(name), table).unwrap_or(true);
+        for name in list_tables(content) {
+            if is_usual(&name) && is_other(&name) {
+                files.entry(name).or_default();
+            }
+        }
+    }
 
     let protocols = subfolder(content, PROTOCOLS_FOLDER);
     if protocols.is_dir() {

@@ -27,7 +27,10 @@ pub fn locate_deck(options: &Options, table: Option<PathBuf>, has_content: bool)
         Some(path) => options_for_deck(options, &path),
         None => {
             let table = find_table_in_current_folder().filter(|_| !has_content);
-            options_for_deck(options, table.as_ref().unwrap_or(&options.content))
+            Options {
+                is_table_implied: table.is_some(),
+                ..options_for_deck(options, table.as_ref().unwrap_or(&options.content))
+            }
         }
     }
 }
@@ -38,6 +41,7 @@ pub fn options_for_deck(options: &Options, path: &Path) -> Options {
     let mut options = Options {
         content: path.to_path_buf(),
         table: None,
+        is_table_implied: false,
         own_translations: None,
         ..options.clone()
     };
@@ -115,6 +119,9 @@ pub fn input_paths(options: &Options) -> Vec<PathBuf> {
             TRANSLATIONS_DIR,
         ];
         paths.extend(others.map(|name| options.content.join(name)));
+    }
+    if options.is_table_implied {
+        paths.extend(SLIDE_TABLES.map(|name| options.content.join(name)));
     }
     paths.extend(uses_templates(options).then(|| options.templates_folder().to_path_buf()));
     paths

@@ -274,6 +274,7 @@ mod tests {
         let options = Options {
             content: folder.path().to_path_buf(),
             table: None,
+            is_table_implied: false,
             own_translations: None,
             table_command: None,
             templates: None,

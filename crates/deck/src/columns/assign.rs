@@ -5,6 +5,7 @@
 
 use crate::columns::advice::{Advice, could_be_shown, quote_header, use_if_left_out};
 use crate::columns::names::{Meaning, choice_label, meaning_of};
+use crate::columns::sheets::SheetColumns;
 use crate::columns::uses::{ColumnUse, SlideSchema, TEXT, TITLE};
 use crate::columns::{COLUMNS, CellType, SlideColumn};
 use crate::image::has_image_extension;
@@ -29,6 +30,20 @@ impl SlideSchema {
         &self,
         found: &[FoundColumn],
     ) -> Result<Vec<ColumnUse>, Box<Diagnostic>> {
+        let uses = self.match_names(found)?;
+        let is_words = |column_use: &ColumnUse| {
+            column_use.is_text() || matches!(*column_use, TITLE | ColumnUse::Point)
+        };
+        if !uses.iter().any(is_words) {
+            return Err(Box::new(
+                Advice::new(self, found, &uses).into_no_text_error(),
+            ));
+        }
+        Ok(uses)
+    }
+
+    /// Returns the use that the name of each column suggests. Fails if two could have the same.
+    fn match_names(&self, found: &[FoundColumn]) -> Result<Vec<ColumnUse>, Box<Diagnostic>> {
         let mut header = ColumnAssignment {
             schema: self,
             found,
@@ -55,16 +70,7 @@ impl SlideSchema {
             .uses
             .iter()
             .map(|column_use| column_use.unwrap_or(ColumnUse::Unknown));
-        let uses: Vec<ColumnUse> = uses.collect();
-        let is_words = |column_use: &ColumnUse| {
-            column_use.is_text() || matches!(*column_use, TITLE | ColumnUse::Point)
-        };
-        if !uses.iter().any(is_words) {
-            return Err(Box::new(
-                Advice::new(self, found, &uses).into_no_text_error(),
-            ));
-        }
-        Ok(uses)
+        Ok(uses.collect())
     }
 }
 
@@ -131,6 +137,14 @@ impl Schema for SlideSchema {
             names.push(Some(name));
         }
         Some(names)
+    }
+
+    fn could_be_meant_instead(&self, other: &[FoundColumn], first: &[FoundColumn]) -> bool {
+        let [other, first] = [other, first].map(|found| {
+            let uses = self.match_names(found).ok();
+            SheetColumns::new(found, uses.as_deref(), has_own_header(found))
+        });
+        other.could_be_meant_instead_of(&first)
     }
 
     /// With both `title` and `subtitle`, the table would lose its points and images.

@@ -6,6 +6,7 @@
 pub(crate) mod advice;
 pub(crate) mod assign;
 pub(crate) mod names;
+mod sheets;
 pub mod uses;
 
 use serde::{Deserialize, Serialize};

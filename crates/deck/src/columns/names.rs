@@ -95,6 +95,14 @@ pub(crate) fn hiding_answer(header: &str) -> Option<bool> {
     (is_among(HIDING) || is_among(SHOWING)).then(|| is_among(HIDING))
 }
 
+/// Whether a column is one with which a list of sources says where to find each.
+pub(crate) fn is_citation(header: &str) -> bool {
+    const WORDS: &str = "author year publisher journal venue doi isbn url link website";
+    let name = simplify(header);
+    let singular = name.strip_suffix('s').unwrap_or(&name);
+    WORDS.split(' ').any(|word| word == singular)
+}
+
 /// Returns the letter or digit of a column that may be one of several choices: `B`, or `Option 2`.
 pub(crate) fn choice_label(header: &str) -> Option<char> {
     const WORDS: &str = "option opt choice answer alternative antwort choix réponse opción";

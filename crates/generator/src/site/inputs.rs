@@ -75,7 +75,7 @@ impl Folder {
     }
 }
 
-/// The names of the table of slides, in order of precedence.
+/// The names of the table of slides. A deck has one of them.
 pub const SLIDE_TABLES: [&str; 5] = [
     "slides.tsv",
     "slides.csv",

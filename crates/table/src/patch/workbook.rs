@@ -167,7 +167,7 @@ struct WorkbookEditor<'b> {
 impl<'b> WorkbookEditor<'b> {
     fn open(bytes: &'b [u8]) -> Option<WorkbookEditor<'b>> {
         let sheets = excel::read_sheets(bytes, super::COMPARISON_LANGUAGE).ok()?;
-        let name = sheet::find_slides_sheet(&sheets)?.name.clone();
+        let name = sheet::choice::find_slides_sheet(&sheets)?.name.clone();
         let mut package = Package::open(bytes).ok()?;
         let index = sheets.iter().position(|sheet| sheet.name == name)?;
         let (_, path) = package

@@ -3,6 +3,7 @@
 //! A cell's text is what the spreadsheet displays: `99.9%`, not the 0.999 that the file stores.
 //! Superscripts, subscripts, struck-out words and hyperlinks become Markdown.
 
+pub(crate) mod choice;
 mod date_format;
 mod displayed_cell;
 pub(crate) mod excel;
@@ -19,6 +20,8 @@ mod pictures;
 mod source;
 
 use crate::header::TITLE_ROWS_MAX;
+use crate::schema::Schema;
+use crate::sheet::choice::find_slides_sheet;
 use crate::sheet::displayed_cell::Sheet;
 use crate::sheet::limits::{Size, check_unpacked_size};
 use crate::sheet::package::ReadError;
@@ -29,52 +32,54 @@ use std::sync::Arc;
 
 /// The file extensions of spreadsheets.
 pub const EXTENSIONS: [&str; 3] = [".xlsx", ".xlsm", ".ods"];
-/// The name of the sheet to read. If there is none, the first one is read.
-const SLIDES_SHEET_NAME: &str = "slides";
 /// The signature of an OLE compound file, the container of both `.xls` files and encrypted `.xlsx`
 /// files.
 const OLE_SIGNATURE: &[u8] = b"\xD0\xCF\x11\xE0";
 
-/// Reads the sheet with the slides, with numbers formatted for `language`. Reports an error and
-/// returns `None` if any part of the file is unreadable.
+/// Reads the sheet named `slides`, or else the first, with numbers formatted for `language`.
+/// Reports an error and returns `None` if any part of the file is unreadable.
 pub fn read_spreadsheet(
     path: &str,
     bytes: &[u8],
     language: &str,
     diagnostics: &mut Diagnostics,
 ) -> Option<Arc<Source>> {
+    let (_, source) = read_sheets_and_source(path, bytes, language, diagnostics)?;
+    Some(source)
+}
+
+/// Like [`read_spreadsheet`], but says which sheets are ignored. It is an error if one of those
+/// could be meant as well, because it has the columns of `schema`.
+pub fn read_unambiguous_spreadsheet(
+    path: &str,
+    bytes: &[u8],
+    schema: &dyn Schema,
+    language: &str,
+    diagnostics: &mut Diagnostics,
+) -> Option<Arc<Source>> {
+    let (sheets, source) = read_sheets_and_source(path, bytes, language, diagnostics)?;
+    let report = |error| diagnostics.push(unreadable_file_error(path, bytes, &error));
+    let ambiguity = choice::check_other_sheets(&sheets, &source, schema);
+    if let Some(error) = ambiguity.map_err(report).ok()? {
+        diagnostics.push(error);
+        return None;
+    }
+    diagnostics.extend(choice::warn_about_ignored_sheets(&sheets, &source));
+    Some(source)
+}
+
+fn read_sheets_and_source(
+    path: &str,
+    bytes: &[u8],
+    language: &str,
+    diagnostics: &mut Diagnostics,
+) -> Option<(Vec<Sheet>, Arc<Source>)> {
     let mut report = |error| diagnostics.push(unreadable_file_error(path, bytes, &error));
     let sheets = read_sheets(bytes, language).map_err(&mut report).ok()?;
-    let sheet = find_slides_sheet(&sheets);
-    let source = Arc::new(sheet_to_source(path, sheet).map_err(report).ok()?);
-
-    let (hidden, visible): (Vec<&Sheet>, Vec<&Sheet>) = sheets
-        .iter()
-        .filter(|sheet| !sheet.cells.is_empty())
-        .partition(|sheet| sheet.is_hidden);
-
-    let named = sheet.filter(|sheet| is_named_slides(sheet));
-    let others = visible.len().saturating_sub(1);
-    let first = sheet.map_or("", |sheet| &sheet.name);
-    let warning = if let Some(hidden) = hidden.iter().find(|sheet| is_named_slides(sheet)) {
-        let message = format!("the sheet `{}` is hidden, so it is ignored", hidden.name);
-        Some((message, "unhide it in the spreadsheet, or delete it"))
-    } else if others > 0 && named.is_none() {
-        let message = format!("only the first sheet, `{first}`, is read");
-        Some((
-            message,
-            "rename the sheet that holds your slides to `slides`, or delete the other sheets",
-        ))
-    } else {
-        None
-    };
-
-    if let Some((message, help)) = warning {
-        diagnostics.push(Diagnostic::warning(source.span(0..0), message).help(help));
-    }
-
+    let source = sheet_to_source(path, find_slides_sheet(&sheets));
+    let source = Arc::new(source.map_err(report).ok()?);
     source.check_characters(diagnostics);
-    Some(source)
+    Some((sheets, source))
 }
 
 /// Returns whether a file is a spreadsheet, by its name or by its first bytes.
@@ -139,19 +144,6 @@ fn read_sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError> {
         Err(ReadError::OtherFormat) => excel::read_sheets(bytes, language),
         sheets => sheets,
     }
-}
-
-/// Picks the sheet to read among the visible, non-empty ones: `slides`, or else the first.
-pub fn find_slides_sheet(sheets: &[Sheet]) -> Option<&Sheet> {
-    let mut visible = sheets
-        .iter()
-        .filter(|sheet| !sheet.is_hidden && !sheet.cells.is_empty());
-    let first = visible.clone().next();
-    visible.find(|sheet| is_named_slides(sheet)).or(first)
-}
-
-fn is_named_slides(sheet: &Sheet) -> bool {
-    sheet.name.trim().eq_ignore_ascii_case(SLIDES_SHEET_NAME)
 }
 
 /// Builds the error for a file that cannot be read as a spreadsheet.

@@ -10,6 +10,17 @@ use std::ops::Range;
 
 /// Flattens a sheet. Skips empty rows, and empty columns on the left.
 pub fn sheet_to_source(path: &str, sheet: Option<&Sheet>) -> Result<Source, ReadError> {
+    first_rows_to_source(path, sheet, usize::MAX, &mut Size::default())
+}
+
+/// Flattens the first `n_rows` of a sheet, and adds them to `size`. The empty cells between the
+/// others count, too.
+pub fn first_rows_to_source(
+    path: &str,
+    sheet: Option<&Sheet>,
+    n_rows: usize,
+    size: &mut Size,
+) -> Result<Source, ReadError> {
     let mut source = Source {
         path: path.to_string(),
         text: String::new(),
@@ -25,12 +36,10 @@ pub fn sheet_to_source(path: &str, sheet: Option<&Sheet>) -> Result<Source, Read
     let [hidden_rows, hidden_columns] =
         [&sheet.hidden_rows, &sheet.hidden_columns].map(|it| sort_ranges(it));
 
-    // The empty cells between the others count, too.
-    let mut size = Size::default();
     let empty = DisplayedCell::default();
     // The cells of the row by column, each with its last row: a merged cell belongs to all of them.
     let mut cells: BTreeMap<u32, (u32, &DisplayedCell)> = BTreeMap::new();
-    for row in rows {
+    for row in rows.into_iter().take(n_rows) {
         cells.retain(|_, (last_row, _)| row <= *last_row);
         for ((_, column), cell) in sheet.cells.range((row, 0)..=(row, u32::MAX)) {
             cells.insert(*column, (row.saturating_add(cell.n_merged_rows), cell));

@@ -157,7 +157,8 @@ pub(super) fn write_translation(
             "there is no table `{name}`; to create it, run `synod translate {language}`"
         ))
     })?;
-    let table = load_table(files, &name, language, &mut Diagnostics::new())
+    let ignored = &mut Diagnostics::new();
+    let table = load_table(files, &name, translation::COLUMNS, language, ignored)
         .ok_or_else(|| EditError::from_message(format!("fix the errors in `{file}` first")))?;
 
     let change = translation::set_translation_change(&table, original, translated);

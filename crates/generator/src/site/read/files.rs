@@ -1,12 +1,13 @@
 //! Finds the tables and other files of a deck by name, and gives advice about misnamed ones.
 
-use crate::site::inputs::{Folder, Inputs, TRANSLATIONS_DIR};
+use crate::site::inputs::{Folder, Inputs, TRANSLATIONS_DIR, is_slide_table};
 use diagnostic::{Diagnostic, Diagnostics, Source};
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use table::schema::Schema;
 use table::sheet;
 
-/// The file extensions of tables, in order of precedence.
+/// The file extensions of tables.
 pub const TABLE_EXTENSIONS: [&str; 5] = ["tsv", "csv", "xlsx", "xlsm", "ods"];
 
 /// Returns the name of the file from which the table `name` is read.
@@ -33,48 +34,70 @@ pub(super) fn is_spreadsheet(file: &str) -> bool {
         .any(|extension| file.ends_with(extension))
 }
 
-/// Loads the table `name`, and warns about other files that seem to be the same table. Spreadsheet
-/// cells are formatted for `language`.
+/// Loads the table `name`, which has the columns of `schema`. Spreadsheet cells are formatted for
+/// `language`.
+///
+/// Reports an error and returns `None` if several files or sheets could be meant: an old one may
+/// show what its author has hidden since, and an edit may go to the wrong one.
 pub fn load_table(
     content: &Folder,
     name: &str,
+    schema: &dyn Schema,
     language: &str,
     diagnostics: &mut Diagnostics,
 ) -> Option<Arc<Source>> {
     let candidates = table_file_candidates(name);
-    let mut existing = candidates
-        .iter()
-        .filter(|name| content.files.contains_key(*name));
-    let Some(first) = existing.next() else {
+    let Some(file) = find_table_file(content, name) else {
         return load_required_file(content, &candidates[0], diagnostics);
     };
 
-    let keep = "keep only the one that you edit";
-    let copies = content
-        .files
-        .keys()
-        .filter(|other| !candidates.contains(other) && is_copy_of_table(other, name));
-    let others = existing.map(|other| (other, keep.to_string()));
-
-    let copies = copies.map(|other| {
-        let help = match table_conversion_hint(other, name) {
-            Some(hint) => format!("{keep}; to use this one, remove `{first}` and {hint}"),
-            None => keep.to_string(),
-        };
-        (other, help)
-    });
-
-    for (other, help) in others.chain(copies) {
-        let unread = Source::new(format!("{}/{other}", content.name), "");
-        let message = format!("this table is ignored, because `{first}` also exists");
-        diagnostics.push(Diagnostic::warning(unread.span(0..0), message).help(help));
+    let mut is_ambiguous = false;
+    for other in content.files.keys().filter(|other| **other != file) {
+        // Windows and macOS ignore the case of names, and a deck must mean the same everywhere.
+        if (candidates.iter()).any(|candidate| candidate.eq_ignore_ascii_case(other)) {
+            is_ambiguous = true;
+            diagnostics.push(ambiguous_table_error(content, &file, other));
+        } else if is_copy_of_table(other, name) {
+            diagnostics.push(ignored_copy_warning(content, name, &file, other));
+        }
     }
 
-    if is_spreadsheet(first) {
-        let path = content.display_path(first);
-        sheet::read_spreadsheet(&path, &content.files[first], language, diagnostics)
+    if is_ambiguous {
+        None
+    } else if is_spreadsheet(&file) {
+        let (path, bytes) = (content.display_path(&file), &content.files[&file]);
+        sheet::read_unambiguous_spreadsheet(&path, bytes, schema, language, diagnostics)
     } else {
-        load_required_file(content, first, diagnostics)
+        load_required_file(content, &file, diagnostics)
+    }
+}
+
+/// Builds the error for `other`, which could be the same table as `file`.
+fn ambiguous_table_error(content: &Folder, file: &str, other: &str) -> Diagnostic {
+    let span = Source::new(other_table_path(content, other), "").span(0..0);
+    let message = format!("cannot tell whether to read `{file}` or `{other}`");
+    Diagnostic::error(span, message)
+        .help("keep the one that you edit, and delete the other or move it to another folder")
+}
+
+/// Builds the warning for `copy`, which seems to be a copy of `file`, the table `name`.
+fn ignored_copy_warning(content: &Folder, name: &str, file: &str, copy: &str) -> Diagnostic {
+    let mut help = "keep only the one that you edit".to_string();
+    if let Some(hint) = table_conversion_hint(copy, name) {
+        help += &format!("; to use this one, remove `{file}` and {hint}");
+    }
+    let span = Source::new(other_table_path(content, copy), "").span(0..0);
+    let message = format!("this table is ignored, because `{file}` also exists");
+    Diagnostic::warning(span, message).help(help)
+}
+
+/// Returns the path of a table that is not read, for messages.
+fn other_table_path(content: &Folder, file: &str) -> String {
+    // A table of slides would be shown with the path of the one that is read.
+    if is_slide_table(file) {
+        format!("{}/{file}", content.name)
+    } else {
+        content.display_path(file)
     }
 }
 
@@ -160,7 +183,7 @@ fn has_table_extension(file_name: &str) -> bool {
     TABLE_EXTENSIONS.contains(&extension.to_lowercase().as_str())
 }
 
-/// Returns the possible file names of the table `name`, in order of precedence.
+/// Returns the possible file names of the table `name`.
 fn table_file_candidates(name: &str) -> [String; 5] {
     TABLE_EXTENSIONS.map(|extension| format!("{name}.{extension}"))
 }

@@ -23,6 +23,7 @@ use crate::page::templates::built_in::TemplateFiles;
 use crate::page::templates::{built_in, list_theme_names};
 use crate::site::inputs::{Folder, Inputs, TRANSLATIONS_DIR};
 use crate::site::read::files::{find_table_file, is_spreadsheet, load_optional_file, load_table};
+use deck::columns::uses::SlideSchema;
 use deck::settings;
 use deck::settings::Settings;
 use deck::slides::slide_table::JoinedTable;
@@ -32,7 +33,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
-use table::translation::Translation;
+use table::translation::{self, Translation};
 use words::Words;
 
 /// The name of the table of slides, without the extension of its format.
@@ -159,7 +160,7 @@ impl<'a> DeckReader<'a> {
     ) -> Option<Translation> {
         let content = &self.inputs.content;
         let name = format!("{TRANSLATIONS_DIR}{language}");
-        let source = load_table(content, &name, language, diagnostics)?;
+        let source = load_table(content, &name, translation::COLUMNS, language, diagnostics)?;
         Some(Translation::parse(language, &source, diagnostics))
     }
 
@@ -235,7 +236,8 @@ struct LoadedTable {
 impl LoadedTable {
     fn load(content: &Folder, language: &str) -> LoadedTable {
         let mut file_diagnostics = Diagnostics::new();
-        let source = load_table(content, SLIDES, language, &mut file_diagnostics);
+        let schema = SlideSchema::for_deck(&content.files);
+        let source = load_table(content, SLIDES, &schema, language, &mut file_diagnostics);
         let table = source.map(|source| Rc::new(JoinedTable::parse(&source, &content.files)));
         LoadedTable {
             table,
