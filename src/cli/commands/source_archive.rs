@@ -2,12 +2,13 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
-use crate::cli::fs::named_images::list_shown_images;
+use crate::cli::fs::named_images::list_images_in_texts;
 use crate::cli::terminal::print::print_diagnostics;
 use deck::image;
 use generator::archive::{self, Files};
 use generator::site::public_copy::make_public_copy;
 use generator::site::{Inputs, Site};
+use std::collections::BTreeSet;
 use workspace::deck_files::to_project_files;
 
 /// Packs what the slides of `site` need, which has been built from `inputs`.
@@ -31,9 +32,16 @@ pub fn pack_public_source(
         .map_err(|error| Failure::System(error.to_string()))
 }
 
-/// Keeps the images that a text shows, and those that these link to.
+/// Keeps the images that a text shows, and those that the visible parts of these link to.
 fn keep_only_shown_images(files: &mut Files) {
-    let shown = list_shown_images(files);
+    let mut shown = BTreeSet::new();
+    for name in BTreeSet::from_iter(list_images_in_texts(files)) {
+        if let Some(path) = image::look_up_image(&name, files) {
+            shown.insert(path.clone());
+            shown.extend(image::list_linked_images(path, files));
+        }
+    }
+
     for path in &shown {
         // A diagram is text, and has lost its comments already.
         if let Some(stripped) = image::strip_metadata(&files[path]) {
@@ -47,9 +55,12 @@ fn keep_only_shown_images(files: &mut Files) {
 mod tests {
     #[test]
     fn only_the_images_that_a_deck_shows_are_public() {
+        let figure = "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 9 9'>\
+                      <image href='part.png'/><image href='exam.png' x='9'/>\
+                      <image href='../../exam.png' display='none'/></svg>";
         let files = [
             ("a/b/exam.png", "x"),
-            ("a/b/my figure.svg", "<image href='part.png'/>"),
+            ("a/b/my figure.svg", figure),
             ("a/b/part.png", "x"),
             ("exam.png", "x"),
             ("exam.svg", "<image href='exam.png'/>"),

@@ -57,10 +57,7 @@ pub fn add_mentioned_images(
 
 /// Lists the images among `files` that a text shows, and those that these link to.
 pub fn list_shown_images(files: &BTreeMap<String, Vec<u8>>) -> BTreeSet<String> {
-    let texts = files
-        .keys()
-        .filter(|path| !image::has_image_extension(path));
-    let mut names: Vec<String> = texts.flat_map(|path| images_in_file(path, files)).collect();
+    let mut names = list_images_in_texts(files);
     let mut shown = BTreeSet::new();
     while let Some(name) = names.pop() {
         if let Some(path) = image::look_up_image(&name, files)
@@ -70,6 +67,14 @@ pub fn list_shown_images(files: &BTreeMap<String, Vec<u8>>) -> BTreeSet<String> 
         }
     }
     shown
+}
+
+/// Returns the names of the images that the texts among `files` show.
+pub fn list_images_in_texts(files: &BTreeMap<String, Vec<u8>>) -> Vec<String> {
+    let texts = files
+        .keys()
+        .filter(|path| !image::has_image_extension(path));
+    texts.flat_map(|path| images_in_file(path, files)).collect()
 }
 
 /// Returns the names of the images that one of a deck's files mentions.

@@ -9,6 +9,7 @@ mod svg_image;
 
 pub use prepared::{IMAGES_FOLDER, Image, ImageSet, PLACEHOLDER_PREFIX, is_published_image_name};
 pub use strip::{strip_embedded_images, strip_metadata};
+pub use svg_image::list_linked_images;
 
 use diagnostic::help::Help;
 use diagnostic::suggest;

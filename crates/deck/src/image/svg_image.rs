@@ -2,23 +2,13 @@
 //! browsers load no resources for an SVG in an `<img>`.
 
 use crate::image::raster_image;
+use crate::image::strip::svg_geometry::{DEFAULT_FONT_SIZE, parse_length};
 use crate::image::strip::{self, svg::ImageError};
 use percent_encoding::percent_decode_str;
 use std::collections::{BTreeMap, BTreeSet};
 use svg::node::Attributes;
 use svg::parser::{Event, Parser};
 
-/// The absolute units of CSS, in pixels.
-const UNITS: [(&str, f64); 8] = [
-    ("", 1.0),
-    ("px", 1.0),
-    ("pt", 96.0 / 72.0),
-    ("pc", 16.0),
-    ("em", 16.0),
-    ("mm", 96.0 / 25.4),
-    ("cm", 96.0 / 2.54),
-    ("in", 96.0),
-];
 /// A declared width or height of this many pixels or more is ignored.
 const LENGTH_PIXELS_MAX: f64 = 1e6;
 
@@ -49,7 +39,7 @@ pub(crate) fn load_svg_embedding_images(
         if urls.len() > LINKS_MAX || n_bytes > LINKED_BYTES_MAX {
             return String::new();
         }
-        let bytes = find_linked_image(url, path, files).unwrap_or_default();
+        let bytes = find_linked_image(url, path, files).map_or(&[][..], |linked| &files[linked]);
         n_bytes += bytes.len();
         raster_image::to_data_url(bytes).unwrap_or_else(|| {
             missing.get_or_insert_with(|| url.to_string());
@@ -77,6 +67,21 @@ pub(crate) fn load_svg_embedding_images(
     })
 }
 
+/// Lists the files that the image at `path` shows by linking to them. Only an SVG has any.
+pub fn list_linked_images(path: &str, files: &BTreeMap<String, Vec<u8>>) -> Vec<String> {
+    let mut urls = BTreeSet::new();
+    let text = str::from_utf8(&files[path]).unwrap_or_default();
+    // A build reports what is wrong with the file.
+    let _ = strip::svg::strip(text, 0, &mut |url| {
+        urls.insert(url.to_string());
+        String::new()
+    });
+    let linked = urls
+        .iter()
+        .filter_map(|url| find_linked_image(url, path, files));
+    linked.cloned().collect()
+}
+
 /// Keeps a drawing from switching to white lines in dark mode, as those of draw.io do. Slides show
 /// every image on white.
 fn keep_light_colours(text: &str) -> String {
@@ -94,13 +99,13 @@ fn keep_light_colours(text: &str) -> String {
     text
 }
 
-/// Returns the file that an SVG links to. Drawing programs often write its absolute path on the
-/// author's machine, so any file of the same name will do.
+/// Returns the path of the file that an SVG links to. Drawing programs often write its absolute
+/// path on the author's machine, so any file of the same name will do.
 fn find_linked_image<'f>(
     url: &str,
     svg_path: &str,
     files: &'f BTreeMap<String, Vec<u8>>,
-) -> Option<&'f [u8]> {
+) -> Option<&'f String> {
     let url = raster_image::normalize_to_nfc(&percent_decode_str(url).decode_utf8_lossy())
         .replace('\\', "/");
 
@@ -114,14 +119,12 @@ fn find_linked_image<'f>(
             part => folders.push(part),
         }
     }
-    if let Some(bytes) = files.get(&folders.join("/")) {
-        return Some(bytes);
+    if let Some((path, _)) = files.get_key_value(&folders.join("/")) {
+        return Some(path);
     }
 
     let name = url.rsplit('/').next();
-    let is_named = |path: &String| path.rsplit('/').next() == name;
-    let (_, bytes) = files.iter().find(|(path, _)| is_named(path))?;
-    Some(bytes)
+    files.keys().find(|path| path.rsplit('/').next() == name)
 }
 
 /// Returns the size of an SVG: its `width` and `height`, or else that of its `viewBox`.
@@ -149,11 +152,7 @@ fn svg_dimensions(attributes: &Attributes) -> Option<(f64, f64)> {
 }
 
 fn parse_pixel_length(text: &str) -> Option<f64> {
-    let number = text.trim().trim_end_matches(char::is_alphabetic);
-    let (_, pixels) = UNITS
-        .iter()
-        .find(|(unit, _)| *unit == &text.trim()[number.len()..])?;
-    let length = number.parse::<f64>().ok()? * pixels;
+    let length = parse_length(text, None, Some(DEFAULT_FONT_SIZE))?;
     is_plausible_pixel_length(length).then_some(length)
 }
 

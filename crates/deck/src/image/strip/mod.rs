@@ -6,8 +6,12 @@
 mod avif;
 mod raster;
 pub(super) mod svg;
+mod svg_blank;
+mod svg_bounds;
+pub(super) mod svg_geometry;
 mod svg_shown;
 mod svg_styles;
+mod svg_text;
 #[cfg(test)]
 mod tests;
 

@@ -1,5 +1,6 @@
 //! Turns an SVG into one with only the elements and attributes that browsers draw.
 
+use super::svg_geometry::Coordinates;
 use super::svg_shown::{Role, SVG, ShownNodes, XLINK, own_text};
 use super::svg_styles::remove_comments;
 use super::{strip_data_url, strip_data_urls};
@@ -58,8 +59,11 @@ pub(crate) fn strip(
     }
 
     let document = parse(text)?;
+    // Slides keep the shape of an image. Anything else may give it a wider or taller box, in which
+    // browsers also show what lies beside its canvas.
+    let canvas = Coordinates::within_root(document.root_element()).filter(|_| nesting == 0);
     let mut writer = Writer {
-        shown: ShownNodes::find(&document),
+        shown: ShownNodes::find(&document, canvas),
         is_page: page.is_some(),
         nesting,
         replace_link,

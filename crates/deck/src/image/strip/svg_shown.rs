@@ -3,9 +3,11 @@
 //! The search starts at the root, skips what is hidden, and follows references, so that a
 //! definition which only a hidden layer uses goes with that layer.
 
+use super::svg_blank::{Drawing, find_blank_graphics};
+use super::svg_geometry::Coordinates;
 use super::svg_styles::{Sheets, Style, plain_attribute};
 use percent_encoding::percent_decode_str;
-use roxmltree::{Document, Node};
+use roxmltree::{Document, Node, NodeId};
 use rustc_hash::{FxHashMap, FxHashSet};
 
 pub(super) const SVG: &str = "http://www.w3.org/2000/svg";
@@ -75,17 +77,38 @@ fn find_svg_role(name: &str) -> Role {
 struct NodeState {
     role: Role,
     style: Style,
+    /// Whether its shape may matter to an ancestor, even if it is not seen.
+    is_shape_needed: bool,
     is_kept: bool,
-    /// Whether it has been searched as a visible node, and as an invisible one.
-    is_searched: [bool; 2],
+    /// Whether it has been searched, by the two properties of a [`Visit`].
+    is_searched: [[bool; 2]; 2],
 }
+
+/// How the search has reached a node.
+#[derive(Clone, Copy)]
+struct Visit {
+    is_invisible: bool,
+    /// Whether it is drawn where it stands. Something that refers to it may move and repaint it.
+    is_in_place: bool,
+}
+
+const FROM_ROOT: Visit = Visit {
+    is_invisible: false,
+    is_in_place: true,
+};
+const BY_REFERENCE: Visit = Visit {
+    is_invisible: false,
+    is_in_place: false,
+};
 
 /// The nodes of an SVG that matter for its look.
 pub(super) struct ShownNodes<'a, 'i> {
     states: Vec<NodeState>,
     by_id: FxHashMap<&'a str, Node<'a, 'i>>,
-    /// The nodes that are still to be searched, and whether each is invisible.
-    pending: Vec<(Node<'a, 'i>, bool)>,
+    /// The nodes that are still to be searched.
+    pending: Vec<(Node<'a, 'i>, Visit)>,
+    /// The texts and images that leave no trace where they stand.
+    blank: FxHashSet<NodeId>,
     /// Whether some clipping path is scaled to the size of what it clips.
     has_relative_clips: bool,
     /// The ids that the kept nodes refer to.
@@ -94,11 +117,13 @@ pub(super) struct ShownNodes<'a, 'i> {
 }
 
 impl<'a, 'i> ShownNodes<'a, 'i> {
-    pub fn find(document: &'a Document<'i>) -> Self {
+    /// `canvas` has the coordinates within the root, if it is known what the image shows of them.
+    pub fn find(document: &'a Document<'i>, canvas: Option<Coordinates>) -> Self {
         let mut shown = ShownNodes {
             states: Vec::new(),
             by_id: FxHashMap::default(),
-            pending: vec![(document.root_element(), false)],
+            pending: vec![(document.root_element(), FROM_ROOT)],
+            blank: FxHashSet::default(),
             has_relative_clips: false,
             used_ids: FxHashSet::default(),
             sheets: Sheets::default(),
@@ -113,8 +138,22 @@ impl<'a, 'i> ShownNodes<'a, 'i> {
         for element in document.descendants() {
             shown.add_animation(element);
         }
-        while let Some((node, is_invisible)) = shown.pending.pop() {
-            shown.search(node, is_invisible);
+        for parent in document.descendants().filter(Node::has_children) {
+            let is_needed = shown.needs_shapes_within(parent);
+            for child in parent.children() {
+                shown.state_mut(child).is_shape_needed = is_needed;
+            }
+        }
+
+        let drawing = Drawing {
+            sheets: &shown.sheets,
+            style: &|node| shown.state(node).style,
+            linked_node: &|node| shown.linked_node(node),
+        };
+        shown.blank = find_blank_graphics(document.root_element(), canvas, &drawing);
+
+        while let Some((node, visit)) = shown.pending.pop() {
+            shown.search(node, visit);
         }
         shown
     }
@@ -144,8 +183,9 @@ impl<'a, 'i> ShownNodes<'a, 'i> {
         self.states.push(NodeState {
             role,
             style: Style::default(),
+            is_shape_needed: false,
             is_kept: false,
-            is_searched: [false; 2],
+            is_searched: Default::default(),
         });
         if role == Role::Unused {
             return;
@@ -156,7 +196,7 @@ impl<'a, 'i> ShownNodes<'a, 'i> {
         if role == Role::Definition {
             self.has_relative_clips |= node.attribute("clipPathUnits") == Some("objectBoundingBox");
         } else if role == Role::Global {
-            self.pending.push((node, false));
+            self.pending.push((node, BY_REFERENCE));
             let is_for_css = matches!(node.attribute("type"), None | Some("text/css"));
             let is_conditional = !is_for_css || node.has_attribute("media");
             self.sheets.add(&own_text(node), is_conditional);
@@ -169,13 +209,26 @@ impl<'a, 'i> ShownNodes<'a, 'i> {
         }
         let name = animation.attribute("attributeName");
         let linked = self.linked_node(animation);
-        if let (Some(name), Some(target)) = (name, linked.or(animation.parent())) {
-            self.state_mut(target).style.animate(name);
+        if name.is_none() && !animation.has_tag_name("animateMotion") {
+            return;
+        }
+        if let Some(target) = linked.or(animation.parent()) {
+            let style = &mut self.state_mut(target).style;
+            style.is_animated = true;
+            style.animate(name.unwrap_or("transform"));
         }
         // An animation of another element runs wherever it stands.
-        if linked.is_some() && (name.is_some() || animation.has_tag_name("animateMotion")) {
-            self.pending.push((animation, false));
+        if linked.is_some() {
+            self.pending.push((animation, BY_REFERENCE));
         }
+    }
+
+    fn needs_shapes_within(&self, node: Node<'_, '_>) -> bool {
+        let state = self.state(node);
+        state.is_shape_needed
+            || state.style.uses_bounding_box
+            || node.has_tag_name("clipPath")
+            || (self.has_relative_clips && node.has_attribute("clip-path"))
     }
 
     fn linked_node(&self, node: Node<'_, '_>) -> Option<Node<'a, 'i>> {
@@ -185,8 +238,9 @@ impl<'a, 'i> ShownNodes<'a, 'i> {
     }
 
     /// Keeps a node, and searches those of its children that may be seen.
-    fn search(&mut self, node: Node<'a, 'i>, is_invisible: bool) {
-        let is_searched = &mut self.state_mut(node).is_searched[usize::from(is_invisible)];
+    fn search(&mut self, node: Node<'a, 'i>, visit: Visit) {
+        let by_place = &mut self.state_mut(node).is_searched[usize::from(visit.is_invisible)];
+        let is_searched = &mut by_place[usize::from(visit.is_in_place)];
         if std::mem::replace(is_searched, true) {
             return;
         }
@@ -199,22 +253,25 @@ impl<'a, 'i> ShownNodes<'a, 'i> {
 
         for child in node.children() {
             let NodeState { role, style, .. } = *self.state(child);
-            let is_invisible = style.hides("visibility").unwrap_or(is_invisible);
+            let visit = Visit {
+                is_invisible: style.hides("visibility").unwrap_or(visit.is_invisible),
+                ..visit
+            };
             let is_hidden = match role {
                 Role::Unused | Role::Definition => true,
                 Role::Part | Role::Global => false,
                 _ if style.hides("display") == Some(true) => true,
                 Role::Flowing => false,
-                Role::Graphic => self.is_unseen(child, is_invisible),
+                Role::Graphic => self.is_unseen(child, visit),
             };
             if !is_hidden {
-                self.pending.push((child, is_invisible));
+                self.pending.push((child, visit));
             }
         }
     }
 
-    /// Whether a graphic is transparent or invisible, and its size matters to nothing else.
-    fn is_unseen(&self, graphic: Node<'_, '_>, is_invisible: bool) -> bool {
+    /// Whether a graphic is transparent, invisible or blank, and its size matters to nothing else.
+    fn is_unseen(&self, graphic: Node<'_, '_>, visit: Visit) -> bool {
         let turns_visible = |node| self.state(node).style.hides("visibility") == Some(false);
         // An element can be visible within an invisible one, also within a copy that `use` makes.
         let may_be_visible = |node| {
@@ -225,14 +282,10 @@ impl<'a, 'i> ShownNodes<'a, 'i> {
             turns_visible(node)
                 || copied.any(|node| turns_visible(node) || node.has_tag_name("use"))
         };
-        let needs_its_shape = |ancestor: Node<'_, '_>| {
-            self.state(ancestor).style.uses_bounding_box
-                || ancestor.has_tag_name("clipPath")
-                || (self.has_relative_clips && ancestor.has_attribute("clip-path"))
-        };
         let is_transparent = self.state(graphic).style.hides("opacity") == Some(true);
-        (is_transparent || (is_invisible && !graphic.descendants().any(may_be_visible)))
-            && !graphic.ancestors().skip(1).any(needs_its_shape)
+        let is_blank = visit.is_in_place && self.blank.contains(&graphic.id());
+        let is_invisible = || visit.is_invisible && !graphic.descendants().any(may_be_visible);
+        (is_transparent || is_blank || is_invisible()) && !self.state(graphic).is_shape_needed
     }
 
     fn follow_references(&mut self, node: Node<'a, 'i>) {
@@ -268,7 +321,8 @@ impl<'a, 'i> ShownNodes<'a, 'i> {
         for id in ids {
             let id = percent_decode_str(&id).decode_utf8_lossy().into_owned();
             let target = self.by_id.get(id.as_str());
-            self.pending.extend(target.map(|target| (*target, false)));
+            self.pending
+                .extend(target.map(|target| (*target, BY_REFERENCE)));
             self.used_ids.insert(id);
         }
     }

@@ -12,8 +12,8 @@ use rustc_hash::{FxHashMap, FxHashSet};
 const HIDING: [&str; 3] = ["display", "visibility", "opacity"];
 
 /// Orders declarations as the cascade does: by their origin, then by their specificity.
-type Rank = (u8, usize);
-const ATTRIBUTE: u8 = 0;
+pub(super) type Rank = (u8, usize);
+pub(super) const ATTRIBUTE: u8 = 0;
 const RULE: u8 = 1;
 const INLINE: u8 = 2;
 /// What `!important` adds to an origin.
@@ -27,6 +27,8 @@ pub(super) struct Style {
     strongest: [Option<(Rank, bool)>; 3],
     /// Whether its look may depend on the size of its contents, including the invisible ones.
     pub uses_bounding_box: bool,
+    /// Whether an element such as `animate` changes it.
+    pub is_animated: bool,
 }
 
 impl Style {
@@ -42,7 +44,7 @@ impl Style {
         self.declare(property, "", ANIMATION, false);
     }
 
-    fn declare(&mut self, property: &str, value: &str, mut rank: Rank, is_certain: bool) {
+    fn declare(&mut self, property: &str, value: &str, rank: Rank, is_certain: bool) {
         let index = match property {
             "display" => 0,
             "visibility" => 1,
@@ -55,16 +57,13 @@ impl Style {
             }
             _ => return,
         };
-        let (value, priority) = value.split_once('!').unwrap_or((value, ""));
-        if !priority.is_empty() {
-            rank.0 += IMPORTANT;
-        }
+        let (value, rank) = split_priority(value, rank);
         let value = value.trim().to_ascii_lowercase();
         let hides = match property {
             "display" => value == "none",
             "visibility" if value == "inherit" && self.strongest[index].is_none() => return,
             "visibility" => value == "hidden" || value == "collapse",
-            _ => value.trim_end_matches('%').parse() == Ok(0.0),
+            _ => is_zero(&value),
         };
         let strongest = &mut self.strongest[index];
         if (is_certain || !hides) && strongest.is_none_or(|(other, _)| rank >= other) {
@@ -236,13 +235,23 @@ impl Sheets {
     /// Applies the attributes of an element, the rules that may match it, and its inline style.
     pub fn compute_style(&self, element: Node<'_, '_>, is_svg: bool) -> Style {
         let mut style = Style::default();
-        let mut declare = |property: &str, value: &str, rank: Rank, is_certain: bool| {
+        self.for_each_declaration(element, is_svg, |property, value, rank, is_certain| {
             if property.ends_with("animation") || property.ends_with("animation-name") {
                 self.animated.iter().for_each(|name| style.animate(name));
             }
             style.declare(property, value, rank, is_certain);
-        };
+        });
+        style
+    }
 
+    /// Calls `declare` with each property that may be set for an element, with its value and rank,
+    /// and with whether it is certain to apply.
+    pub fn for_each_declaration(
+        &self,
+        element: Node<'_, '_>,
+        is_svg: bool,
+        mut declare: impl FnMut(&str, &str, Rank, bool),
+    ) {
         let mut inline = "";
         for attribute in element.attributes() {
             match attribute.name() {
@@ -289,7 +298,6 @@ impl Sheets {
                 );
             }
         }
-        style
     }
 
     /// Returns the declarations that may apply to an element, in their order.
@@ -310,6 +318,19 @@ impl Sheets {
             .filter(|found| found.selector.names.iter().all(|name| names.contains(name)))
             .collect()
     }
+}
+
+/// Takes `!important` from a value, and adds it to its rank.
+pub(super) fn split_priority(value: &str, (origin, specificity): Rank) -> (&str, Rank) {
+    match value.split_once('!') {
+        Some((value, _)) => (value, (origin + IMPORTANT, specificity)),
+        None => (value, (origin, specificity)),
+    }
+}
+
+/// Whether an opacity is zero.
+pub(super) fn is_zero(opacity: &str) -> bool {
+    opacity.trim_end_matches('%').parse() == Ok(0.0)
 }
 
 /// Returns an attribute without a namespace. [`Node::attribute`] would take `serif:id` for `id`.

@@ -166,14 +166,43 @@ fn strip_text(svg: &str) -> String {
 #[test]
 fn an_svg_keeps_what_it_shows_and_nothing_else() {
     for body in include_str!("svg_cases.txt").lines() {
-        let stripped = strip_text(&wrap_svg(body));
-        let counts = [&stripped, body].map(|text| text.matches("KEPT").count());
-        assert!(
-            !stripped.contains("SECRET") && counts[0] == counts[1],
-            "{body}\n{stripped}"
-        );
-        assert_eq!(strip_text(&stripped), stripped);
+        assert_keeps_only_what_it_shows(&wrap_svg(body));
     }
+}
+
+/// Each line of the file is a drawing, or the body of one that is 400 wide and 200 high.
+#[test]
+fn an_svg_loses_the_texts_and_images_that_leave_no_trace() {
+    for line in include_str!("svg_canvas_cases.txt").lines() {
+        let svg = if line.starts_with("<svg ") && line.ends_with("</svg>") {
+            line.to_string()
+        } else {
+            format!("<svg viewBox='0 0 400 200'>{line}</svg>")
+        };
+        let with_namespace = "<svg xmlns='http://www.w3.org/2000/svg'";
+        assert_keeps_only_what_it_shows(&svg.replacen("<svg", with_namespace, 1));
+    }
+}
+
+#[test]
+fn an_embedded_svg_keeps_what_a_wider_box_shows_beside_its_canvas() {
+    let url = |svg: &str| format!("data:image/svg+xml;base64,{}", BASE64_STANDARD.encode(svg));
+    let inner = url(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 9 9\">\
+         <text x=\"90\">a</text></svg>",
+    );
+    let outer = wrap_svg(&format!("<image width='900' height='9' href='{inner}'/>"));
+    assert!(strip_text(&outer).contains(&inner));
+}
+
+fn assert_keeps_only_what_it_shows(svg: &str) {
+    let stripped = strip_text(svg);
+    let counts = [&stripped, svg].map(|text| text.matches("KEPT").count());
+    assert!(
+        !stripped.contains("SECRET") && counts[0] == counts[1],
+        "{svg}\n{stripped}"
+    );
+    assert_eq!(strip_text(&stripped), stripped);
 }
 
 #[test]
