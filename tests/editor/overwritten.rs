@@ -173,6 +173,14 @@ fn a_corrected_word_does_not_come_back() {
 }
 
 #[test]
+fn another_slide_in_the_place_of_a_deleted_one_stays() {
+    let mut workspace = open_table(TABLE);
+    edit_second_slide(&mut workspace, &json!("remove"));
+    save_rows(&mut workspace, TABLE, &ROWS.replace("Two,b", "Other,x"));
+    assert_eq!(read_outline(&mut workspace)["overwritten"], json!([]));
+}
+
+#[test]
 fn a_program_that_has_seen_an_edit_may_continue_it() {
     for edit in [json!("add"), json!({ "type": "mine" })] {
         let mut workspace = open_table(TABLE);

@@ -377,7 +377,8 @@ export class Deck extends EventTarget {
       if (isAfterOriginal && isAwaited) known ??= arriving.slide;
       if (known) this.#pending.delete(known);
       // While the deck has errors, the pages of the last good build are shown.
-      const page = slide.page ?? (slide.hidden ? null : (known?.page ?? null));
+      const isBuilt = !outline.has_errors || !old.length;
+      const page = isBuilt || slide.hidden ? slide.page : (known?.page ?? null);
       return { ...slide, page, key: known?.key ?? this.#keys.get(slide.id) ?? ++this.#nKeys };
     });
     for (const { id, key } of slides) this.#keys.set(id, key);

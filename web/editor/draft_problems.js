@@ -49,10 +49,10 @@ export function describeDraft(editor, draft) {
   if (error.kind === "conflict") {
     const message = "This text was also changed elsewhere. There, it now says:";
     const { current, merged } = error;
-    const keep = (/** @type {string} */ text) => drafts.retry(draft, { before: current, text });
+    const keepBoth = { label: "Keep both", run: () => drafts.retry(draft, { keepsBoth: true }) };
     const fixes = [
-      ...(merged === null ? [] : [{ label: "Keep both", run: () => keep(merged) }]),
-      { label: "Keep mine", run: () => keep(draft.text) },
+      ...(merged === null ? [] : [keepBoth]),
+      { label: "Keep mine", run: () => drafts.retry(draft, { before: current }) },
       { label: "Use the other one", run: discard },
     ];
     return [{ message, ...place, quote: current, fixes }];

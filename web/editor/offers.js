@@ -1,29 +1,54 @@
 /**
  * Turns the edits that another program has overwritten into entries of the list of problems.
  *
- * @import { ChangeKind, MarkedText, OfferedChange } from "../shared/api.js"
+ * @import { ChangeKind, MarkedText, Offer, OfferedChange } from "../shared/api.js"
  * @import { Entry } from "./problem_entry.js"
- * @import { Editor } from "./types.js"
+ * @import { Editor, Slide } from "./types.js"
  *
  * @typedef {{ summary: string, texts: MarkedText[] }} Change
  */
 import { make } from "../shared/make.js";
+import { stored } from "../shared/stored.js";
+import { DECK_KEY } from "./server.js";
 
-/** @type {Record<ChangeKind, string>} */
-const EDITS = {
-  edit: "You edited",
-  add: "You added",
-  move: "You moved",
-  delete: "You deleted",
-  hide: "You hid or deleted",
+const STORAGE_KEY = `synod-offers ${DECK_KEY}`;
+
+/** What putting a change back does. @type {Record<ChangeKind, (slide: string) => string>} */
+const SUMMARIES = {
+  edit: (slide) => `Restore your text on ${slide}`,
+  add: (slide) => `Bring back ${slide}`,
+  move: (slide) => `Move ${slide} again`,
+  delete: (slide) => `Delete ${slide} again`,
+  hide: (slide) => `Hide ${slide}, which you hid or deleted`,
 };
+
+/**
+ * The server forgets its offers when it stops. So the browser keeps a copy of the `open` ones, and
+ * goes on showing those that are `forgotten`.
+ * @type {{ open: Offer[], forgotten: Offer[] }}
+ */
+const kept = JSON.parse(stored(STORAGE_KEY, undefined, "localStorage") ?? "null") ??
+  { open: [], forgotten: [] };
+const storeOffers = () => stored(STORAGE_KEY, JSON.stringify(kept), "localStorage");
+
+/** @param {Editor} editor */
+export function keepOffers({ deck }) {
+  deck.follow(() => {
+    if (!deck.outline || deck.outline.overwritten === kept.open) return;
+    const { overwritten, history } = deck.outline;
+    // An offer is about edits, so a server that has made none is a new one.
+    if (!overwritten.length && !history.undo && !history.redo) kept.forgotten.push(...kept.open);
+    kept.open = overwritten;
+    storeOffers();
+  });
+}
 
 /** @type {(editor: Editor) => Entry[]} */
 export function describeOffers(editor) {
   const { deck } = editor;
-  return (deck.outline?.overwritten ?? []).map(({ id, file, changes }) => ({
-    message: `Another program has saved \`${file}\` without these changes of yours:`,
-    changes: changes.map((change) => ({ summary: summarize(editor, change), texts: change.texts })),
+  const open = kept.open.map(({ id, file, changes }) => ({
+    message: `Another program has saved \`${file}\` without some of your changes:`,
+    changes: changes.map((change) => summarize(deck.slides, change)),
     note: "Putting them back keeps all newer words. If both have changed the same words, " +
       "you get both versions, with a slash between them.",
     fixes: [
@@ -31,15 +56,30 @@ export function describeOffers(editor) {
       { label: "Leave it out", run: () => deck.edit(() => ({ do: "discard_overwritten", id })) },
     ],
   }));
+  return [...open, ...kept.forgotten.map((offer) => describeForgottenOffer(editor, offer))];
 }
 
-/** @type {(editor: Editor, change: OfferedChange) => string} */
-function summarize({ deck }, { kind, slide, row }) {
-  if (slide === null) return "";
+/** @type {(editor: Editor, offer: Offer) => Entry} */
+function describeForgottenOffer({ deck }, offer) {
+  const dismiss = () => {
+    kept.forgotten = kept.forgotten.filter((other) => other !== offer);
+    storeOffers();
+    deck.changed();
+  };
+  return {
+    message: `Another program has saved \`${offer.file}\` without some of your changes:`,
+    changes: offer.changes.map((change) => summarize([], change)),
+    note: "Synod has been restarted since, and cannot put them back. Copy what you need.",
+    fixes: [{ label: "Dismiss", run: dismiss }],
+  };
+}
+
+/** @type {(slides: Slide[], change: OfferedChange) => Change} */
+function summarize(slides, { kind, slide, row, texts }) {
+  if (slide === null) return { summary: "", texts };
   // The row may also be one of a table of translations.
-  const { number } = deck.slides.find((other) =>
-    other.row === row && other.name.startsWith(slide)) ?? {};
-  return `${EDITS[kind]} ${number ? `slide ${number}, ` : ""}“${slide}”`;
+  const { number } = slides.find(({ row: at, name }) => at === row && name.startsWith(slide)) ?? {};
+  return { summary: SUMMARIES[kind](`“${slide}”${number ? ` (slide ${number})` : ""}`), texts };
 }
 
 /** @param {Change[]} changes */

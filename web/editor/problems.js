@@ -9,7 +9,7 @@
 import { make } from "../shared/make.js";
 import { isDismissed } from "./dismissed_hints.js";
 import { describeDraft } from "./draft_problems.js";
-import { describeOffers, drawOfferedChanges } from "./offers.js";
+import { describeOffers, drawOfferedChanges, keepOffers } from "./offers.js";
 import { deduplicate, describeProblem } from "./problem_entry.js";
 import { IN_STUDIO } from "./server.js";
 import { nameOf } from "./strip.js";
@@ -57,7 +57,10 @@ export function makeProblemList(editor, isShown, onFix) {
 }
 
 /** Shows refused drafts once their author pauses. @param {Editor} editor */
-export function startProblems({ deck, drafts }) {
+export function startProblems(editor) {
+  const { deck, drafts } = editor;
+  keepOffers(editor);
+
   let timer = 0;
   deck.follow(() => {
     const isHeldBack = drafts.all.some((draft) => draft.error && !isSettled(draft));

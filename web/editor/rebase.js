@@ -42,7 +42,7 @@ export function resolveConflict(draft, { text, sent }, { current, merged, needs_
     return { before: current, text: rebase(draft.shownAtUndo, draft.text, current) };
   }
   if (current.trim() === sent?.trim()) return { before: current };
-  if (needs_choice || merged === null) return undefined;
+  if ((needs_choice && !draft.keepsBoth) || merged === null) return undefined;
   // If more has been typed since, the server has to merge that, too.
-  return draft.text === text ? { before: current, text: merged } : {};
+  return draft.text === text ? { before: current, text: merged, keepsBoth: false } : {};
 }

@@ -1054,6 +1054,10 @@ languages: Array<string>,
  */
 flags: Array<[string, string, boolean]>,
 /**
+ * Whether the deck has errors, so that the pages are those of an earlier version.
+ */
+has_errors: boolean,
+/**
  * What undo and redo would do.
  */
 history: HistoryStatus,

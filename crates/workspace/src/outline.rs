@@ -34,6 +34,8 @@ pub struct Outline {
     pub languages: Vec<String>,
     /// The columns that are on or off, with their labels and their values in an empty cell.
     pub flags: Vec<(&'static str, &'static str, bool)>,
+    /// Whether the deck has errors, so that the pages are those of an earlier version.
+    pub has_errors: bool,
     /// What undo and redo would do.
     pub history: HistoryStatus,
     /// The edits that other programs have overwritten, with one entry for each file.
@@ -93,6 +95,7 @@ pub fn build_outline(
         protocols: protocols.map(String::from).collect(),
         languages: languages.into_iter().map(String::from).collect(),
         flags: list_flag_columns(),
+        has_errors: diagnostic::has_errors(&deck.diagnostics),
         history,
         overwritten,
     }

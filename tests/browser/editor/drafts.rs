@@ -143,7 +143,7 @@ pub async fn changes_from_elsewhere_lose_no_text(browser: &mut Browser) {
 
 /// A text editor saves a copy of the table from before the typing.
 pub async fn overwritten_text_is_offered_back(browser: &mut Browser) {
-    let watched = watch_text_deck(&[("Reads", "Ask"), ("Writes", "Tell")]);
+    let mut watched = watch_text_deck(&[("Reads", "Ask"), ("Writes", "Tell")]);
     let editor = open_editor(browser, &watched, 2).await;
     editor.focus_end(TEXT).await;
     editor.type_text(" two servers").await;
@@ -151,13 +151,65 @@ pub async fn overwritten_text_is_offered_back(browser: &mut Browser) {
 
     let theirs = make_table(&[("Reads", "Ask"), ("Writes", "Tell all")]);
     watched.save_file("slides.tsv", &theirs);
-    editor.wait_for_text(PROBLEMS, "slide 2, “Reads”").await;
+    editor.wait_for_text(PROBLEMS, "“Reads” (slide 2)").await;
     editor.wait_for_text(".problem ins", "two servers").await;
     editor.reload().await;
     editor.click_control("Put it back").await;
     let both = theirs.replace("Ask", "Ask two servers");
     assert_eq!(read_saved(editor, &watched, "slides.tsv").await, both);
     editor.wait_for_text(".checks", "All checks pass").await;
+
+    // A new server knows no offer, so the page keeps its words.
+    watched.save_file("slides.tsv", &theirs);
+    editor.wait_for_text(".problem ins", "two servers").await;
+    watched.stop();
+    watched.restart();
+    editor.reload().await;
+    editor.wait_for_text(PROBLEMS, "Copy what you need").await;
+    editor.wait_for_text(".problem ins", "two servers").await;
+    editor.click_control("Dismiss").await;
+    editor.wait_for_text(".checks", "All checks pass").await;
+    close_editor(editor, &watched).await;
+    // Browsers log the requests that have failed.
+    browser.take_errors().await;
+}
+
+/// The conflict first appears for a part of what is typed.
+pub async fn keeping_both_versions_keeps_every_word(browser: &mut Browser) {
+    let mut watched = watch_text_deck(&[("Reads", "Ask"), ("Writes", "Tell")]);
+    let editor = open_editor(browser, &watched, 2).await;
+    editor.wait_until_settled().await;
+    watched.stop();
+    editor.replace_text(TEXT, "Query").await;
+    editor.wait_for_text(PROBLEMS, "Synod is not running").await;
+    editor.type_text(" two servers").await;
+    watched.save_file(
+        "slides.tsv",
+        &make_table(&[("Reads", "Call"), ("Writes", "Tell")]),
+    );
+    watched.restart();
+    editor.click_control("Keep both").await;
+    assert_saved(editor, &watched, "slides.tsv", "Query two servers / Call").await;
+    close_editor(editor, &watched).await;
+    browser.take_errors().await;
+}
+
+/// The pages are those of the last good build, in which the slides had other numbers.
+pub async fn slides_keep_their_pages_while_the_deck_has_errors(browser: &mut Browser) {
+    let watched = watch_text_deck(&[("Reads", "Ask"), ("Writes", "Tell")]);
+    let editor = open_editor(browser, &watched, 2).await;
+    let broken =
+        "title\tsubtitle\tscene\nCover\t\t\nNew\tx\tunknown\nReads\tAsk\t\nWrites\tTell\t\n";
+    watched.save_file(
+        "scenes.toml",
+        "[scene.known]\noptional = true\ncast = { node = 1 }\n",
+    );
+    watched.save_file("slides.tsv", broken);
+    editor.wait_for_text(".checks", "problem").await;
+    editor.select_slide(4).await;
+    editor.wait_for_slide_text("h1", "Writes").await;
+    editor.select_slide(3).await;
+    editor.wait_for_slide_text("h1", "Reads").await;
     close_editor(editor, &watched).await;
 }
 

@@ -155,13 +155,19 @@ impl Plan<'_> {
             (None, Some(position)) if self.current[position] == *base => {
                 self.slots[position] = Slot::Removed;
             }
-            (None, Some(row)) => {
+            // A row that only stands in the same place is another slide.
+            (None, Some(row)) if self.is_similar(base, row) => {
                 self.overlap = self.overlap.max(Overlap::SamePlace);
                 let (column, text) = (SlideColumn::Hidden.name().to_string(), "1".to_string());
                 self.changes.push(Change::SetCell { row, column, text });
             }
-            (_, None) => {}
+            _ => {}
         }
+    }
+
+    fn is_similar(&self, base: &Row, position: usize) -> bool {
+        let [base, current] = [base, &self.current[position]].map(std::slice::from_ref);
+        !pair_similar_rows(base, &[0], current, &[0]).is_empty()
     }
 
     /// A row that both sides have added is added once, even if one has gone on editing it.
