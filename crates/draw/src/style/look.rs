@@ -135,7 +135,6 @@ impl RoleLooks {
         }
 
         looks.by_role = choose_looks(roles, &overrides);
-        warn_about_identical_looks(settings, &looks.by_role, diagnostics);
         looks
     }
 
@@ -185,6 +184,34 @@ impl RoleLooks {
             }
         }
         self
+    }
+
+    /// Warns if the settings make a role look like another in one of the `casts`. Roles that never
+    /// share a picture may be two names for one thing.
+    pub fn warn_about_identical_looks(
+        &self,
+        casts: &[&Cast],
+        settings: &[RoleSettings],
+        diagnostics: &mut Diagnostics,
+    ) {
+        for (index, role) in settings.iter().enumerate() {
+            let name = &role.role.value;
+            let roles_of_casts = casts.iter().map(|cast| cast.role_sizes());
+            let shared = roles_of_casts.filter(|roles| roles.iter().any(|(role, _)| role == name));
+            let mut others = shared.flatten().map(|(role, _)| role);
+
+            // Of two roles with settings, only the earlier one gets a warning.
+            let so_far = &settings[..=index];
+            let duplicate = others.find(|other| {
+                self.by_role.get(*other) == self.by_role.get(name)
+                    && so_far.iter().all(|setting| setting.role.value != **other)
+            });
+            if let Some(other) = duplicate {
+                let message = format!("`{name}` and `{other}` look the same");
+                let help = "give one of them a different colour or shape";
+                diagnostics.push(Diagnostic::warning(role.role.span.clone(), message).help(help));
+            }
+        }
     }
 
     /// Records the light colours of the theme, which become attributes for hosts that block CSS.
@@ -398,33 +425,6 @@ fn list_matching_looks(requested: LookOverride) -> Vec<RoleLook> {
             && requested.shape.is_none_or(|shape| shape == look.shape)
     });
     looks
-}
-
-/// Warns if the settings make a role look like another.
-fn warn_about_identical_looks(
-    settings: &[RoleSettings],
-    looks: &BTreeMap<String, RoleLook>,
-    diagnostics: &mut Diagnostics,
-) {
-    for (index, role) in settings.iter().enumerate() {
-        let name = &role.role.value;
-        let Some(look) = looks.get(name) else {
-            continue;
-        };
-
-        // Of two roles with settings, only the earlier one gets a warning.
-        let earlier = &settings[..index];
-        let is_earlier = |other: &str| earlier.iter().any(|setting| setting.role.value == other);
-        let duplicate = looks
-            .iter()
-            .find(|&(other, other_look)| other != name && other_look == look && !is_earlier(other));
-
-        if let Some((other, _)) = duplicate {
-            let message = format!("`{name}` and `{other}` look the same");
-            let help = "give one of them a different colour or shape";
-            diagnostics.push(Diagnostic::warning(role.role.span.clone(), message).help(help));
-        }
-    }
 }
 
 fn check_role_exists(role: &Spanned<String>, roles: &[String], diagnostics: &mut Diagnostics) {

@@ -192,7 +192,10 @@ impl<'a> DeckParser<'a> {
             .into_iter()
             .map(|scene| &scene.cast)
             .collect();
-        RoleLooks::assign_to_roles(&names, self.is_complete, settings, diagnostics)
+        let looks = RoleLooks::assign_to_roles(&names, self.is_complete, settings, diagnostics);
+        let casts: Vec<_> = scenes.iter().map(|scene| &scene.cast).collect();
+        looks.warn_about_identical_looks(&casts, settings, diagnostics);
+        looks
             .with_services(&service_casts, settings)
             .with_theme_colours(self.theme_css(), DEFAULT_VALUE_COLOURS)
     }
