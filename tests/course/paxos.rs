@@ -54,6 +54,23 @@ fn a_table_with_numbers_gets_still_pictures_for_the_roles_and_no_guess() {
 }
 
 #[test]
+fn a_new_row_can_name_the_duel_or_five_acceptors() {
+    let mut lesson = read_lesson();
+    lesson.extras.advice = true;
+    let table = "page\ttitle\tscene\n0\t\tcover\n1\tA duel\tduel\n2\tFive\tfive-acceptors\n";
+    (lesson.content.files).insert("slides.tsv".into(), table.into());
+    let (site, messages) = try_build(&lesson);
+    let site = site.expect("it builds");
+    assert!(page_html(&site, "1.html").contains("could go on forever"));
+    assert!(page_html(&site, "2.html").contains("survive two crashes"));
+    assert!(
+        !messages.contains("duel") && !messages.contains("five"),
+        "{messages}"
+    );
+    assert_eq!(site.checks, lesson.checks);
+}
+
+#[test]
 fn a_renumbered_table_is_an_error() {
     let (site, messages) = try_build(&with_numbered_table(0..=24));
     assert!(site.is_none());
