@@ -326,6 +326,18 @@ pub struct GradeOptions {
     pub link: String,
 }
 
+impl GradeOptions {
+    /// Makes the value of `--out` the file to write, or returns why it cannot be.
+    pub fn use_out(&mut self, out: &Path) -> Result<(), String> {
+        if self.file.is_some() {
+            return Err("name the file to write once: after the table, or with `--out`".into());
+        }
+        let file = parse_grades_path(&out.to_string_lossy());
+        self.file = Some(file.map_err(|help| format!("cannot write `{}`: {help}", out.shown()))?);
+        Ok(())
+    }
+}
+
 /// The options of `screenshot`.
 #[derive(Args, Debug)]
 pub struct ScreenshotOptions {
@@ -531,7 +543,7 @@ pub struct Options {
     /// templates, if it exists]
     #[arg(long, global = true, value_name = "DIR")]
     pub templates: Option<PathBuf>,
-    /// The output folder; for `zip`, `pdf` and `pptx`, the file to write
+    /// The output folder; for `zip`, `pdf`, `pptx` and `grade`, the file to write
     #[arg(long, global = true, value_name = "DIR", default_value = "dist")]
     pub out: PathBuf,
     /// Print only errors

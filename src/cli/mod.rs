@@ -87,6 +87,12 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
     {
         return report_and_get_exit_code(Err(failure));
     }
+    if let Command::Grade(grade) = &mut subcommand
+        && is_given("out")
+        && let Err(message) = grade.use_out(&options.out)
+    {
+        return report_and_get_exit_code(Err(Failure::Usage(message)));
+    }
     if subcommand.export_files().is_some() {
         fs::temporary::remove_folders_on_interrupt();
     }

@@ -559,6 +559,9 @@ fn grading_never_overwrites_an_earlier_result() {
         (&["two-logs", "a.csv", "out.xlsx"], 2, "`.csv` or `.tsv`"),
         (&["two-logs", "a.csv", "out"], 2, "`.csv` or `.tsv`"),
         (&["two-logs", "a.csv", "out.TSV"], 0, "5 rows in out.TSV"),
+        (&["two-logs", "a.csv", "--out", "c.csv"], 0, "rows in c.csv"),
+        (&["two-logs", "a.csv", "--out", "c.xlsx"], 2, "`.csv` or"),
+        (&["two-logs", "a.csv", "c.csv", "--out", "d.csv"], 2, "once"),
         (&["two-log", "a.csv"], 1, "`two-logs`"),
         (
             &["two-logs", "b.csv"],
@@ -581,6 +584,21 @@ fn grading_never_overwrites_an_earlier_result() {
     assert_eq!(kept.expect("it is still there"), "marks");
     let graded = fs::read_to_string(folder.path().join("b-graded.csv"));
     assert!(graded.expect("it is UTF-8").contains("Zoë,damaged"));
+}
+
+#[test]
+fn summary_counts_each_student_by_their_best_row() {
+    let folder = TempDir::new().expect("a folder for a test can be made");
+    let deck = Path::new(env!("SYNOD_ROOT")).join("tests/kept/homework/content");
+    let deck = deck.to_str().expect("it is text");
+    let (solved, begun) = (first_link(), forge_link("d0-1"));
+    let table = format!("id,link\nŚ1@uni.example,{begun}\ns1,{solved}\n,{solved}\n,x\n,y\n");
+    fs::write(folder.path().join("a.csv"), table).expect("it is new");
+
+    let arguments = ["--content", deck, "grade", "two-logs", "a.csv"];
+    let (summary, _) = stdout_and_stderr(&run_synod(folder.path(), &arguments));
+    let expected = "     1 reached\n     2 damaged\n3 students, 5 rows in a-graded.csv\n";
+    assert_eq!(summary, expected);
 }
 
 #[test]

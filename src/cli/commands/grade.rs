@@ -59,12 +59,14 @@ pub fn grade_homework(options: &Options, grade: &GradeOptions) -> Result<(), Fai
     let file = choose_output_file(grade, &bytes)?;
     disk::write_atomically(&file, &bytes)?;
 
-    let rows = format_count_with_noun(grades.counts.values().sum::<usize>(), "row");
+    let students = format_count_with_noun(grades.counts.values().sum::<usize>(), "student");
+    let rows = format_count_with_noun(grades.table.cells.len() - 1, "row");
     let counts = grades.counts.iter();
     let counts: String = counts
         .map(|(it, n)| format!("{n:>6} {}\n", it.name()))
         .collect();
-    print_unless_quiet(options, &format!("{counts}{rows} in {}\n", file.shown()))
+    let summary = format!("{counts}{students}, {rows} in {}\n", file.shown());
+    print_unless_quiet(options, &summary)
 }
 
 /// Returns the options for the deck with this scene. In the folder of a course, that may be any of

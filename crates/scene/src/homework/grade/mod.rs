@@ -40,7 +40,7 @@ pub struct GradeRequest<'a> {
 pub struct Grades {
     /// The header, and a row for each row that was read.
     pub table: Rows,
-    /// The number of rows with each verdict.
+    /// The number of students with each verdict. Of a student's rows, the best counts.
     pub counts: BTreeMap<LinkVerdict, usize>,
 }
 
@@ -82,9 +82,10 @@ pub fn grade_table(
     header.extend(RESULT_COLUMNS.map(String::from));
     header.push(link_header);
     let mut cells = vec![header];
-    let mut counts = BTreeMap::new();
-    for (results, row) in format_grades(&submissions).into_iter().zip(submissions) {
-        *counts.entry(row.grade.verdict).or_default() += 1;
+    let roster = Roster::new(submissions.iter().map(|row| row.id.as_str()));
+    let counts = count_students(&submissions, &roster);
+    let results = format_grades(&submissions, &roster);
+    for (results, row) in results.into_iter().zip(submissions) {
         cells.push([row.others, results.into(), vec![row.text]].concat());
     }
     let table = Rows { cells, separator };
@@ -262,9 +263,23 @@ fn find_task<'a>(
     })
 }
 
+/// Returns [`Grades::counts`]. A row that names nobody counts as a student of its own.
+fn count_students(submissions: &[Submission], roster: &Roster) -> BTreeMap<LinkVerdict, usize> {
+    let mut best_first: Vec<&Submission> = submissions.iter().collect();
+    best_first.sort_by_key(|row| row.grade.verdict);
+
+    let (mut counts, mut counted) = (BTreeMap::new(), BTreeSet::new());
+    for Submission { id, grade, .. } in best_first {
+        let id = grade.run.as_ref().map_or(id, |run| &run.student);
+        if normalize_id(id).is_empty() || counted.insert(roster.identify(id)) {
+            *counts.entry(grade.verdict).or_default() += 1;
+        }
+    }
+    counts
+}
+
 /// Returns the cells of [`RESULT_COLUMNS`] for each row.
-fn format_grades(submissions: &[Submission]) -> Vec<[String; 4]> {
-    let roster = Roster::new(submissions.iter().map(|row| row.id.as_str()));
+fn format_grades(submissions: &[Submission], roster: &Roster) -> Vec<[String; 4]> {
     let mut n_rows: BTreeMap<Student, usize> = BTreeMap::new();
     let mut students_by_run: BTreeMap<&str, BTreeSet<Student>> = BTreeMap::new();
     for Submission { id, grade, .. } in submissions {
