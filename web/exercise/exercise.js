@@ -61,7 +61,7 @@ export class Exercise {
     check: this.#makeButton(() => this.#submit()),
     watch: this.#makeButton(() => this.#watch(!this.#playback)),
     restore: this.#makeButton(() => this.#restore()),
-    another: this.#makeButton(() => this.#open(`#variant=${this.#nth + 2}`, true)),
+    another: this.#makeButton(() => this.#startOver(this.#nth + 1)),
   };
 
   constructor() {
@@ -77,7 +77,7 @@ export class Exercise {
     this.#buttons.restore.textContent = word("exercise_restore");
 
     Object.assign(WITHIN, { next: () => this.#move(1), prev: () => this.#move(-1) });
-    DO.reset = () => this.#open(`#variant=${this.#nth + 1}`, true);
+    DO.reset = () => this.#startOver(this.#nth);
     HEAR.run = (address) => this.#follow(address);
     addEventListener("hashchange", ({ newURL }) => {
       // Other fragments lead to parts of the page, or belong to the slide above it.
@@ -100,6 +100,12 @@ export class Exercise {
 
   #variant() {
     return this.#variants[this.#nth];
+  }
+
+  /** The answer that is shown, in the form in which it is kept. */
+  #answer() {
+    if (!this.given.some(Boolean)) return "";
+    return `#variant=${this.#nth + 1}/typed-${encodeTyped(this.given)}`;
   }
 
   /** Whether the reader's answer to a part is right. @param {number} nth */
@@ -129,7 +135,7 @@ export class Exercise {
     const picks = /\/picked-([yn_]+)/.exec(rest)?.[1] ?? "";
     const values = decodeTyped(typed);
     this.given = parts.map((_, nth) => ({ y: "yes", n: "no" })[picks[nth]] ?? values[nth] ?? "");
-    this.#kept.addAnswer(this.#nth, this.given);
+    this.#kept.addAnswer(this.#answer());
     const [isChecked, focus = 1] = /answer(?:-(\d+))?/.exec(rest) ?? [];
     this.isChecked = !!isChecked;
     this.focus = Math.min(Math.max(Number(focus), 1), parts.length) - 1;
@@ -173,26 +179,29 @@ export class Exercise {
   give(part, answer) {
     // A field also reports its text when it loses the focus.
     if (this.given[part] === answer) return;
-    const edited = this.given;
-    this.given = edited.map((text, nth) => (nth === part ? answer : text));
-    this.#kept.saveAnswer(this.#nth, this.given, edited);
+    const edited = this.#answer();
+    this.given[part] = answer;
+    this.#kept.saveAnswer(this.#answer(), edited);
     this.#changed();
   }
 
+  /** Opens a variant without an answer. The one that is shown comes back first. */
+  #startOver(/** @type {number} */ nth) {
+    this.#kept.saveAnswer(this.#answer(), this.#answer());
+    this.#open(`#variant=${nth + 1}`, true);
+  }
+
   #restore() {
-    const other = this.#kept.findOther(this.#nth, this.given);
-    if (!other) return;
-    this.#kept.saveAnswer(other.variant, other.given);
-    this.#open(`#variant=${other.variant + 1}/typed-${encodeTyped(other.given)}`, true);
-    // The button may be hidden now.
-    this.#buttons.check.focus();
+    const earlier = this.#kept.findEarlier(this.#answer());
+    if (earlier) this.#open(earlier, true);
+    if (this.#buttons.restore.hidden) this.#buttons.check.focus();
   }
 
   /** Unlike Next, the button judges an answer in which no option is picked. */
   #submit() {
     if (this.#variant().kind === "options" && !this.given.some(Boolean)) {
       this.given = this.given.map(() => "no");
-      this.#kept.saveAnswer(this.#nth, this.given);
+      this.#kept.saveAnswer(this.#answer());
     }
     this.check();
   }
@@ -243,7 +252,7 @@ export class Exercise {
     another.classList.toggle("main", this.isChecked);
     watch.textContent = word(this.#playback ? "exercise_back" : "exercise_watch");
     watch.hidden = !this.isChecked || parts[this.focus].run === undefined;
-    restore.hidden = !!this.#playback || !this.#kept.findOther(this.#nth, this.given);
+    restore.hidden = this.isChecked || !this.#kept.findEarlier(this.#answer());
     if (!this.#playback) this.#tell(this.isChecked ? this.#feedback() : this.#caption);
 
     find("main").dataset.answered = `${this.isChecked}`;

@@ -1,44 +1,35 @@
 /**
  * Remembers a reader's work on one exercise until the tab is closed, like their guesses and runs:
- * where they were, and for each variant their last answer and the one that it has replaced.
+ * where they were, and their answers to all variants, the newest first.
  *
- * @typedef {string[]} Answer a text for each part of a variant; empty for nothing
+ * An answer is the fragment of an address that shows it, and "" is none.
  */
 import { nameDeck } from "../shared/links.js";
 import { stored } from "../shared/stored.js";
 import { isRead } from "../reader/progress.js";
 import { hereName, isReadInOneFile } from "../reader/talk.js";
 
-/** @type {(one: Answer, other: Answer) => boolean} */
-const isSame = (one, other) => JSON.stringify(one) === JSON.stringify(other);
+const ANSWERS_MAX = 50;
 
 export class KeptAnswers {
-  #key = `synod-answers ${nameDeck()}${hereName()}`;
+  #key = `synod-exercise ${nameDeck()}${hereName()}`;
   /** An audience and an author get the exercise without anybody's answers. */
   #isStored = isRead || isReadInOneFile();
   /**
    * This is all that there is if nothing is stored.
-   * @type {{ place: string, lastAnswered: number, answers: Record<number, Answer[]> }}
+   * @type {{ place: string, answers: string[] }}
    */
-  #kept = { place: "", lastAnswered: 0, answers: {} };
+  #kept = { place: "", answers: [] };
 
   /** The fragment of the address after the reader's last action, or "". */
   place() {
     return this.#read().place;
   }
 
-  /**
-   * The reader's last answer other than the one shown: to this variant, or, while that is empty,
-   * to the one that they have worked on before.
-   * @type {(variant: number, shown: Answer) => { variant: number, given: Answer } | undefined}
-   */
-  findOther(variant, shown) {
-    const { answers, lastAnswered } = this.#read();
-    const given = answers[variant]?.find((other) => other.some(Boolean) && !isSame(other, shown));
-    if (given) return { variant, given };
-
-    const canGoBack = !shown.some(Boolean) && variant !== lastAnswered;
-    return canGoBack ? this.findOther(lastAnswered, []) : undefined;
+  /** The answer before the one shown, or else the newest other one. @param {string} shown */
+  findEarlier(shown) {
+    const answers = [...new Set(this.#read().answers)];
+    return answers[answers.indexOf(shown) + 1] ?? answers.find((other) => other !== shown);
   }
 
   /** @param {string} place */
@@ -48,24 +39,24 @@ export class KeptAnswers {
   }
 
   /**
-   * Saves an answer, which replaces the one that the reader has edited to get it, if any.
-   * @type {(variant: number, given: Answer, edited?: Answer) => void}
+   * Saves an answer as the newest, instead of the one that the reader has edited to get it, if any.
+   * An equal, earlier answer stays, because the reader may only be typing past it.
+   * @type {(answer: string, edited?: string) => void}
    */
-  saveAnswer(variant, given, edited = []) {
+  saveAnswer(answer, edited = "") {
     const kept = this.#read();
-    const others = (kept.answers[variant] ?? [])
-      .filter((answer) => !isSame(answer, edited) && !isSame(answer, given));
-    kept.answers[variant] = [given, ...others.slice(0, 1)];
-    kept.lastAnswered = variant;
+    const index = kept.answers.indexOf(edited);
+    const others = new Set(kept.answers.filter((_, nth) => nth !== index));
+    kept.answers = [answer, ...others].filter(Boolean).slice(0, ANSWERS_MAX);
     this.#write();
   }
 
-  /**
-   * Saves the answer in an address, if that displaces nothing.
-   * @type {(variant: number, given: Answer) => void}
-   */
-  addAnswer(variant, given) {
-    if (given.some(Boolean) && !this.#read().answers[variant]) this.saveAnswer(variant, given);
+  /** Saves the answer in an address, if that displaces nothing. @param {string} answer */
+  addAnswer(answer) {
+    const { answers } = this.#read();
+    if (!answer || answers.includes(answer) || answers.length >= ANSWERS_MAX) return;
+    answers.push(answer);
+    this.#write();
   }
 
   /** The same slide may have been shown in a frame above this page in the meantime. */

@@ -192,6 +192,27 @@ pub async fn typed_answers_stay(browser: &mut Browser) {
     wait_for_typed(browser, "1 2").await;
 }
 
+pub async fn last_answer_steps_back_through_all_answers(browser: &mut Browser) {
+    let host = serve(browser, "", &["clocks"]);
+    open_anew(browser, &host.url("/clocks/16.html")).await;
+    // On the way to 78, the reader types past the earlier 7.
+    for text in ["1", "7", "78"] {
+        type_in_first_blank(browser, text).await;
+        browser.click(".count").await;
+        browser.press_keys("r").await;
+        wait_for_typed(browser, "").await;
+    }
+    browser.click(ANOTHER).await;
+    type_in_first_blank(browser, "2").await;
+    browser.click(ANOTHER).await;
+
+    for (variant, text) in [("2", "2"), ("1", "78"), ("1", "7"), ("1", "1"), ("2", "2")] {
+        browser.click(RESTORE).await;
+        wait_for_typed(browser, text).await;
+        assert!(browser.text_content(".count").await.starts_with(variant));
+    }
+}
+
 pub async fn to_try_again_opens_the_missed_variant(browser: &mut Browser) {
     let host = serve(browser, "", &["raft"]);
     open_anew(browser, &host.url("/raft/11.html#variant=3")).await;

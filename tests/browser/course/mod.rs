@@ -28,6 +28,7 @@ in_engine! { chromium, CHROMIUM:
     kept_work::solution_is_handed_in_after_an_experiment,
     kept_work::address_keeps_the_moves_if_storage_is_blocked,
     kept_work::typed_answers_stay,
+    kept_work::last_answer_steps_back_through_all_answers,
     kept_work::to_try_again_opens_the_missed_variant,
     lessons::front_page_links_to_every_lesson,
     lessons::front_page_pictures_play_on_click,
