@@ -1,7 +1,7 @@
 /** What the browser keeps of a student's homework. */
 import assert from "node:assert/strict";
 import test, { beforeEach } from "node:test";
-import { movesOf } from "../../web/player/games/hand_in.js";
+import { isSameStudent, movesOf } from "../../web/player/games/hand_in.js";
 import { isSaved, KeptMoves } from "../../web/player/games/kept_moves.js";
 
 const storage = new Map();
@@ -69,6 +69,16 @@ test("two tabs keep each other's runs, and two students do not share any", () =>
   one.save(run("124"));
   assert.deepEqual(listRuns(other), ["124", "3"]);
   assert.deepEqual(listRuns(openTab("s2")), [""]);
+});
+
+test("accents, spaces and a missing domain make no other student", () => {
+  for (const id of ["zoe.muller", "zoe. müller@uni.example"]) {
+    assert.ok(isSameStudent("zoë.müller@uni.example", id), id);
+  }
+  assert.ok(isSameStudent("søren.groß", "soren.gross"));
+  for (const [one, other] of [["s1@a.example", "s1@b.example"], ["042", "42"], ["a.b", "ab"]]) {
+    assert.ok(!isSameStudent(one, other), one);
+  }
 });
 
 test("moves of format 1 become an earlier run", () => {

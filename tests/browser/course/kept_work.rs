@@ -125,6 +125,35 @@ pub async fn solution_is_handed_in_after_an_experiment(browser: &mut Browser) {
     assert_eq!(browser.eval("location.href").await, json!(solution));
 }
 
+pub async fn work_on_another_device_is_found_again(browser: &mut Browser) {
+    let host = begin_homework(browser).await;
+    let slide = host.url("/raft/19.html");
+    make_moves(browser, &[3]).await;
+    let link = read_hand_in_link(browser).await;
+    browser.eval("(localStorage.clear(), 1)").await;
+
+    // Somebody who only looks at a link does not become its student.
+    open_anew(browser, &link).await;
+    wait_for_moves(browser, "1 move", "Saved: 1 move").await;
+    open_anew(browser, &slide).await;
+    browser.find_element(".homework:not(.begun)").await;
+    let width = "document.querySelector('.homework .saved').offsetWidth";
+    assert_eq!(browser.eval(width).await, 0);
+
+    open_anew(browser, &link).await;
+    make_moves(browser, &[1]).await;
+    open_anew(browser, &slide).await;
+    wait_for_moves(browser, "2 moves", "Saved: 2 moves").await;
+
+    for (id, moves) in [("other", "0 moves"), ("Exämple@uni.example", "2 moves")] {
+        browser.click(".homework input").await;
+        browser.eval("(document.activeElement.select(), 1)").await;
+        browser.press_keys(id).await;
+        browser.press_keys(&Key::Enter).await;
+        wait_for_moves(browser, moves, &format!("Saved: {moves}")).await;
+    }
+}
+
 pub async fn address_keeps_the_moves_if_storage_is_blocked(browser: &mut Browser) {
     let block = "Object.defineProperty(window, 'localStorage', { get() { throw new Error(); } })";
     let add = "Page.addScriptToEvaluateOnNewDocument";

@@ -26,6 +26,7 @@ in_engine! { chromium, CHROMIUM:
     hosts::trimmed_page_plays_and_minified_one_says_why_not,
     kept_work::only_a_different_move_changes_saved_moves,
     kept_work::solution_is_handed_in_after_an_experiment,
+    kept_work::work_on_another_device_is_found_again,
     kept_work::address_keeps_the_moves_if_storage_is_blocked,
     kept_work::typed_answers_stay,
     kept_work::last_answer_steps_back_through_all_answers,

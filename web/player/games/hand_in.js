@@ -20,6 +20,16 @@ const encodeName = (name) => [...new TextEncoder().encode(name)].map((byte) => {
 export const normalizeId = (typed) =>
   typed.normalize("NFKC").trim().replace(/\s+/g, " ").toLowerCase();
 
+/**
+ * Whether two IDs differ only in accents, spaces or a missing email domain, which grading ignores.
+ * @type {(one: string, other: string) => boolean}
+ */
+export function isSameStudent(one, other) {
+  const ignored = one.includes("@") && other.includes("@") ? /\s/g : /\s|@.*/g;
+  const [left, right] = [one, other].map((id) => id.replace(ignored, ""));
+  return !left.localeCompare(right, "en", { sensitivity: "base" });
+}
+
 /** Which of a task's versions a student gets. @type {(id: string, count: number) => number} */
 export const versionIndex = (id, count) => (hash(id) >>> 8) % count;
 

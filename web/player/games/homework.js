@@ -19,13 +19,13 @@ import { find, make } from "../../shared/make.js";
 import { DO } from "../../reader/actions.js";
 import { watchReturns } from "../../reader/returns.js";
 import { say } from "../../reader/say.js";
-import { movesOf, normalizeId, versionIndex, writeHandIn } from "./hand_in.js";
+import { isSameStudent, movesOf, normalizeId, versionIndex, writeHandIn } from "./hand_in.js";
 import { showHandInPanel } from "./hand_in_panel.js";
 import {
   forgetClearedHomework, hasOrdinaryLink, isOwnEntry, markOwnHomework, readHomeworkLink,
   reloadOnHomeworkLink, slideAddress,
 } from "./homework_address.js";
-import { includesRun, isSameRun, isSaved, KeptMoves } from "./kept_moves.js";
+import { includesRun, isSameRun, isSaved, KeptMoves, listStudents } from "./kept_moves.js";
 import { renumbererOf } from "./renumber.js";
 import { describeLength, drawSavedButton, showSavedRuns } from "./saved_runs.js";
 import { fragment, fromFragment } from "../simulation/link.js";
@@ -127,9 +127,9 @@ class Assignment {
   }
 
   /**
-   * The fragment for the page's address, or "" if there is no work yet. It is the link to hand in,
-   * because students copy the address as often as they use the button. It is also all that is left
-   * after a reload if storage is blocked.
+   * The fragment for the page's address, or "" if there is no work yet. An opened link stays while
+   * it is shown. Otherwise it is the link to hand in, because students copy the address as often as
+   * they use the button. It is also all that is left after a reload if storage is blocked.
    */
   address() {
     const { run, fingerprint } = this.#link ?? {};
@@ -144,7 +144,11 @@ class Assignment {
     const [kept, wasSaved] = [this.#kept(), isSaved()];
     if (!includesRun(this.#attempt, shown)) {
       this.#attempt = shown;
-      if (!this.#run.mirror.isOpened()) kept.save(shown);
+      if (!this.#run.mirror.isOpened()) {
+        kept.save(shown);
+        // Whoever goes on with a link in a browser without an ID has come from another device.
+        if (!loadOwnId()) saveOwnId(this.#id);
+      }
     }
     if (isWon) kept.addSolution(shown);
     if (wasSaved && !isSaved()) say(word("storage_blocked"));
@@ -153,8 +157,15 @@ class Assignment {
     if (!this.#link) markOwnHomework(this.#id);
   }
 
-  #kept() {
-    return new KeptMoves(FOLDER, `${this.#versionOf(this.#id).fingerprint} ${this.#id}`);
+  #kept(id = this.#id) {
+    return new KeptMoves(FOLDER, `${this.#versionOf(id).fingerprint} ${id}`);
+  }
+
+  /** The ID in the field, as it is spelled in saved work. The spelling picks the version. */
+  #readIdField() {
+    const typed = normalizeId(this.#idField.value);
+    const spellings = [typed, ...listStudents().filter((id) => isSameStudent(id, typed))];
+    return spellings.find((id) => !this.#kept(id).isEmpty()) ?? typed;
   }
 
   /** A solution that is shown, or else the saved one, or else the unfinished run. */
@@ -250,9 +261,9 @@ class Assignment {
     // the focus from the field.
     field.oninput = () => {
       if (this.#run.clicks.length) return;
-      this.#renumberTexts(this.#versionOf(normalizeId(field.value)).permutation);
+      this.#renumberTexts(this.#versionOf(this.#readIdField()).permutation);
     };
-    field.onchange = () => this.#changeId(normalizeId(field.value));
+    field.onchange = () => this.#changeId(this.#readIdField());
     requireId(field, () => !!this.#id);
   }
 

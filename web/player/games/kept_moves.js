@@ -32,6 +32,17 @@ export function includesRun(run, beginning) {
 /** @type {(one: string, other: string) => boolean} */
 export const isSameRun = (one, other) => `${movesOf(one)}` === `${movesOf(other)}`;
 
+/** The IDs under which this browser has stored runs, of any task. */
+export function listStudents() {
+  try {
+    const keys = Object.keys(localStorage).sort();
+    return keys.flatMap((key) => /^synod-homework (?:\/\S* )?\w+ (.+)/.exec(key)?.[1] ?? []);
+  } catch {
+    // Storage is blocked.
+    return [];
+  }
+}
+
 /** @typedef {"homework" | "earlier" | "solved"} Kind */
 
 export class KeptMoves {
@@ -55,6 +66,10 @@ export class KeptMoves {
 
   solution() {
     return this.#read("solved");
+  }
+
+  isEmpty() {
+    return !this.solution() && !movesOf(this.latest()).length;
   }
 
   /** Stores a run that the student has made or chosen as the latest. @param {string} run */

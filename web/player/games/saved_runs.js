@@ -15,7 +15,7 @@ export const describeLength = (run) => counted(word("moves"), movesOf(run).lengt
 /** @type {(button: HTMLElement, kept: KeptMoves) => void} */
 export function drawSavedButton(button, kept) {
   const [solution, latest] = [kept.solution(), kept.latest()];
-  button.hidden = !solution && !movesOf(latest).length;
+  button.hidden = kept.isEmpty();
 
   if (!isSaved()) button.textContent = word("not_saved");
   else if (solution) button.textContent = `✓ ${word("solution_saved")}`;

@@ -1,21 +1,18 @@
-/** Remembers the ID that a student has typed, and refuses moves until there is one. */
+/** Remembers the student's ID, and refuses moves until there is one. */
 import { word } from "../../shared/words.js";
 import { COURSE } from "../../shared/links.js";
 import { find } from "../../shared/make.js";
 import { say } from "../../reader/say.js";
 import { stored } from "../../shared/stored.js";
 
-/** Returns the ID that was last typed in this browser, or else "". */
+/** Returns the ID that was last saved in this browser, or else "". */
 export const loadOwnId = () =>
   stored(`synod-student ${COURSE}`, undefined, "localStorage") ??
   // Format 1 names no course.
   stored("synod-student", undefined, "localStorage") ??
   "";
 
-/**
- * Saves an ID that the student has typed. The ID in a link is never saved.
- * @param {string} id
- */
+/** Saves the ID of whoever works in this browser. @param {string} id */
 export function saveOwnId(id) {
   stored(`synod-student ${COURSE}`, id, "localStorage");
 }
