@@ -47,7 +47,7 @@ export function keepOffers({ deck }) {
 export function describeOffers(editor) {
   const { deck } = editor;
   const open = kept.open.map(({ id, file, changes }) => ({
-    message: `Another program has saved \`${file}\` without some of your changes:`,
+    message: describeLoss({ file, changes }),
     changes: changes.map((change) => summarize(deck.slides, change)),
     note: "Putting them back keeps all newer words. If both have changed the same words, " +
       "you get both versions, with a slash between them.",
@@ -59,6 +59,10 @@ export function describeOffers(editor) {
   return [...open, ...kept.forgotten.map((offer) => describeForgottenOffer(editor, offer))];
 }
 
+/** @param {Pick<Offer, "file" | "changes">} offer */
+const describeLoss = ({ file, changes }) =>
+  `Another program has saved \`${file}\` without ${changes.length} of your changes:`;
+
 /** @type {(editor: Editor, offer: Offer) => Entry} */
 function describeForgottenOffer({ deck }, offer) {
   const dismiss = () => {
@@ -67,7 +71,7 @@ function describeForgottenOffer({ deck }, offer) {
     deck.changed();
   };
   return {
-    message: `Another program has saved \`${offer.file}\` without some of your changes:`,
+    message: describeLoss(offer),
     changes: offer.changes.map((change) => summarize([], change)),
     note: "Synod has been restarted since, and cannot put them back. Copy what you need.",
     fixes: [{ label: "Dismiss", run: dismiss }],

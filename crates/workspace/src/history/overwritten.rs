@@ -61,7 +61,7 @@ impl History {
         offers.collect()
     }
 
-    /// Ends an offer, with an edit that can be undone. Returns the name of its file.
+    /// Ends an offer, with an edit that can be undone. Returns the name of the changed file.
     ///
     /// # Errors
     ///
@@ -92,7 +92,8 @@ impl History {
         if let (Answer::LeaveOut, Some(log)) = (answer, self.logs.get_mut(&name)) {
             log.leave_out();
         }
-        let label = deck.content.display_name(&name).to_string();
+        let changed = changes.first().map_or(&name, |change| &change.name);
+        let label = deck.content.display_name(changed).to_string();
         self.record_edit(label.clone(), changes, deck, None);
         Ok(label)
     }

@@ -126,7 +126,9 @@ pub fn merge_text(texts: Versions<&str>) -> Merged<String> {
                 break;
             }
         }
-        merged.overlap = merged.overlap.max(place.write(&mut merged.value));
+        merged.overlap = merged
+            .overlap
+            .max(place.write(texts.base, &mut merged.value));
     }
     append(&mut merged.value, &texts.base[end..]);
     merged
@@ -142,12 +144,27 @@ struct Place<'t> {
 
 impl Place<'_> {
     /// Appends the merged words to `output`.
-    fn write(&self, output: &mut String) -> Overlap {
+    fn write(&self, base: &str, output: &mut String) -> Overlap {
         let [own, other] = [&self.own, &self.others]
             .map(|side| side.iter().map(|change| change.text).collect::<String>());
         if self.own.iter().all(|own| self.others.contains(own)) {
             append(output, &other);
             return Overlap::None;
+        }
+
+        // A passage that one side has removed, and the other has changed, stays whole. Its new words
+        // alone would make no sense, and could break a file.
+        let is_within = |one: &Range<usize>, other: &Range<usize>| {
+            one.start < other.end && other.start < one.end
+        };
+        if own.is_empty() != other.is_empty() && self.has_pair(is_within) {
+            let changed = if own.is_empty() {
+                &self.others
+            } else {
+                &self.own
+            };
+            self.write_one_side(base, changed, output);
+            return Overlap::SamePlace;
         }
 
         // If the texts are alike, one side has seen the other's and gone on from there. Otherwise,
@@ -177,13 +194,31 @@ impl Place<'_> {
         for difference in in_order {
             append(output, difference.text);
         }
-        if self
-            .has_pair(|own, other| own == other || own.start < other.end && other.start < own.end)
-        {
+        if self.has_pair(|own, other| own == other || is_within(own, other)) {
             Overlap::SamePlace
         } else {
             Overlap::None
         }
+    }
+
+    /// Appends the whole place as the side with these differences has it.
+    fn write_one_side(&self, base: &str, differences: &[Difference<'_>], output: &mut String) {
+        let ranges = || {
+            self.own
+                .iter()
+                .chain(&self.others)
+                .map(|change| &change.range)
+        };
+        let mut end = ranges().map(|range| range.start).min().unwrap_or(0);
+        for difference in differences {
+            append(output, &base[end..difference.range.start]);
+            append(output, difference.text);
+            end = difference.range.end;
+        }
+        append(
+            output,
+            &base[end..ranges().map(|range| range.end).max().unwrap_or(0)],
+        );
     }
 
     fn has_pair(&self, test: impl Fn(&Range<usize>, &Range<usize>) -> bool) -> bool {
@@ -301,7 +336,14 @@ mod tests {
                 SamePlace,
             ),
             ("a b c", "a c", "a x c", "a x c", SamePlace),
-            ("a b c d", "a b x c d", "a d", "a x d", SamePlace),
+            ("a b c d", "a b x c d", "a d", "a b x c d", SamePlace),
+            (
+                "a\n[b]\nc d\ne",
+                "a\ne",
+                "a\n[b]\nc x d\ne",
+                "a\n[b]\nc x d\ne",
+                SamePlace,
+            ),
             ("a b", "a x", "a y", "a x / y", TwoVersions),
             ("", "Mine", "Theirs", "Mine / Theirs", TwoVersions),
             (
