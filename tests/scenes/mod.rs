@@ -11,6 +11,7 @@ pub mod guesses;
 pub mod homework;
 pub mod listed_messages;
 mod optional;
+mod other_stories;
 pub mod recorded;
 pub mod rewording;
 mod runs;

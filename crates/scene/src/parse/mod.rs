@@ -38,6 +38,7 @@ mod emphasis_keys;
 mod exercise;
 mod numbers;
 pub mod options;
+mod other_stories;
 pub mod picture_keys;
 mod picture_kind;
 mod playing;
@@ -57,6 +58,7 @@ use crate::cast::{Cast, ROLES_MAX, RoleIndex};
 use crate::depiction::Depiction;
 use crate::parse::callout_keys::{CalloutTargets, resolve_callouts};
 use crate::parse::cast_keys::{resolve_cast, resolve_continued_scene};
+use crate::parse::other_stories::suggest_other_story;
 use crate::parse::picture_keys::{
     REGISTERS_MAX, report_too_many_registers, resolve_appearance, resolve_still_picture,
 };
@@ -80,23 +82,37 @@ pub fn parse_scenes(
     deck: SceneEnvironment<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Vec<ParsedScene> {
-    let scenes = toml_reader::parse(source, diagnostics, |keys| parse_scene_tables(keys, deck));
-    let scenes = scenes.into_iter().flatten();
+    let parsed = toml_reader::parse(source, diagnostics, |keys| parse_scene_tables(keys, deck));
+    let (tables, scenes) = parsed.unwrap_or_default();
+
+    // This has to wait for all scenes, because the remedy may stand below the error.
+    if has_errors(diagnostics) {
+        for raw in &tables {
+            suggest_other_story(raw, &scenes, deck.protocols, diagnostics);
+        }
+    }
+    let scenes = scenes.into_iter();
     scenes.map(|scene| adapt_to_deck(scene, deck)).collect()
 }
 
-fn parse_scene_tables(mut keys: TableReader<'_>, deck: SceneEnvironment<'_>) -> Vec<ParsedScene> {
+/// Returns all tables as they are written, and the scenes that could be built from them.
+fn parse_scene_tables(
+    mut keys: TableReader<'_>,
+    deck: SceneEnvironment<'_>,
+) -> (Vec<RawScene>, Vec<ParsedScene>) {
     let tables = keys
         .take_table("scene")
         .map(TableReader::into_table_entries);
     keys.report_unknown_keys();
 
+    let mut written = Vec::new();
     let mut scenes = Vec::new();
     for (name, keys) in tables.unwrap_or_default() {
-        let scene = SceneParser::parse(&name, keys, deck, &scenes);
+        let (raw, scene) = SceneParser::parse(&name, keys, deck, &scenes);
+        written.push(raw);
         scenes.extend(scene);
     }
-    scenes
+    (written, scenes)
 }
 
 /// The keys that an author has written, even if their values turn out to be invalid.
@@ -150,14 +166,14 @@ struct SceneParser<'a> {
 }
 
 impl SceneParser<'_> {
-    /// Decides what kind of scene a table describes, and builds it. Returns `None` after errors
-    /// that leave nothing to draw.
+    /// Decides what kind of scene a table describes, and builds it. Returns the table's keys, and
+    /// the scene unless errors leave nothing to draw.
     fn parse(
         name: &Spanned<String>,
         keys: TableReader<'_>,
         deck: SceneEnvironment<'_>,
         earlier_scenes: &[ParsedScene],
-    ) -> Option<ParsedScene> {
+    ) -> (RawScene, Option<ParsedScene>) {
         // Reading the table consumes it, so we first note which keys it has.
         let reader = keys.reader;
         let written = WrittenKeys {
@@ -173,7 +189,7 @@ impl SceneParser<'_> {
             reader,
         };
 
-        match TableKind::classify(&raw, &written) {
+        let scene = match TableKind::classify(&raw, &written) {
             TableKind::Scripted => parser.build_scripted_scene(&written.filled),
             TableKind::Algorithm => {
                 conflicts::check_keys_of_figure(&raw, &written, deck, reader);
@@ -183,7 +199,8 @@ impl SceneParser<'_> {
                 conflicts::check_keys_of_picture(&raw, &written, deck, reader);
                 parser.build_scene(None)
             }
-        }
+        };
+        (raw, scene)
     }
 
     /// Builds a scene that shows rules. Its cast has one actor of each role, for the colours of
