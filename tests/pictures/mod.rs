@@ -9,6 +9,7 @@ pub mod diagram_grid;
 pub mod diagram_ring;
 pub mod emphasis;
 pub mod frames;
+mod house_colour;
 mod lifeline_names;
 mod long_captions;
 mod reasons;

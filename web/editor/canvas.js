@@ -62,6 +62,7 @@ const COPIED_COLOURS = [
   "--proposer",
   "--server",
   "--replica",
+  "--house",
   "--on-accent",
   "--alarm",
   "--value-yellow",

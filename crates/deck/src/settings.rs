@@ -1,5 +1,5 @@
-//! Parses `deck.toml` into the settings of a deck: its title, language, author and theme, its logo
-//! and footer, and the names and looks of its roles.
+//! Parses `deck.toml` into the settings of a deck: its title, language, author and theme, its
+//! colour, logo and footer, and the names and looks of its roles.
 
 use crate::columns::uses::SlideSchema;
 use crate::formula::macros::Macros;
@@ -64,6 +64,8 @@ pub struct Settings {
     pub author: String,
     /// The name of a file in `templates/theme`, without its extension.
     pub theme: String,
+    /// The house colour: the name of one of the theme's accent colours, or a code.
+    pub colour: Option<Spanned<String>>,
     /// The URL at which the deck will be published, with a trailing `/`; may be empty.
     pub address: String,
     /// The name of an image that is on every slide.
@@ -179,6 +181,7 @@ fn parse_settings_table(
     let language = keys.take_string("language");
     let author = keys.take_string("author");
     let theme = keys.take_string("theme");
+    let colour = keys.take_string("colour");
     let logo = keys.take_string("logo");
     let footer = keys.take_string("footer");
     let macros = keys
@@ -228,6 +231,7 @@ fn parse_settings_table(
         language: value(language).unwrap_or_else(|| "en".to_string()),
         author: value(author).unwrap_or_default(),
         theme: value(theme).unwrap_or_else(|| DEFAULT_THEME.to_string()),
+        colour,
         address: address.unwrap_or_default(),
         logo,
         footer,

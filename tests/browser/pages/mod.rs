@@ -4,6 +4,7 @@ pub mod accessibility;
 mod code_blocks;
 pub mod errors;
 mod first_animations;
+mod house_colour;
 pub mod keys;
 pub mod navigation;
 pub mod older_browsers;
@@ -41,6 +42,7 @@ in_engine! { chromium, CHROMIUM:
     ordinary_slides::ordinary_slides_fit_every_screen,
     ordinary_slides::text_uses_its_room_on_screen_and_on_paper,
     ordinary_slides::covers_and_sections_stand_out,
+    house_colour::house_colour_changes_the_accents_and_no_role,
     ordinary_slides::page_works_in_a_window_too_low_for_its_image,
     ordinary_slides::code_shrinks_to_fit_a_phone,
     page_layout::slides_fit_every_screen,

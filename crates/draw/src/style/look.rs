@@ -3,9 +3,9 @@
 //! servers because it is one.
 //!
 //! A colour is an accent of the theme, which has one for light and one for dark mode, or a code,
-//! for which [`OwnColours`] computes both.
+//! for which [`OwnColours`] computes both. The deck's house colour is written in the same ways.
 
-use crate::style::own_colours::OwnColours;
+use crate::style::own_colours::{Channels, OwnColours, house_colour_css};
 use crate::style::shape::Shape;
 use crate::style::theme;
 use deck::OWN_COLOUR_CLASSES;
@@ -110,6 +110,8 @@ pub struct RoleLooks {
     solid_roles: BTreeSet<String>,
     /// The colours that are written as codes.
     own_colours: OwnColours,
+    /// The house colour from `deck.toml`, as a value of CSS.
+    house_colour: Option<String>,
     /// The colours of the theme in light mode, by name.
     light_colours: BTreeMap<String, String>,
 }
@@ -238,6 +240,29 @@ impl RoleLooks {
             light_colours,
             ..self
         }
+    }
+
+    /// Records the house colour, if the deck has one. Reports an invalid one.
+    pub fn with_house_colour(
+        mut self,
+        colour: Option<&Spanned<String>>,
+        theme_css: &str,
+        diagnostics: &mut Diagnostics,
+    ) -> RoleLooks {
+        let colour = colour.and_then(|colour| WrittenColour::parse(colour, "house", diagnostics));
+        self.house_colour = colour.map(|colour| match colour {
+            WrittenColour::Code(code) => {
+                house_colour_css(code, &theme::parse_theme_colours(theme_css))
+            }
+            WrittenColour::Class(class) => accent_css(class),
+        });
+        self
+    }
+
+    /// Returns the rule that sets the deck's house colour, which may be empty.
+    pub fn house_colour_rule(&self) -> String {
+        let rule = |colour| format!(":root {{ --house: {colour}; }}\n");
+        self.house_colour.as_ref().map(rule).unwrap_or_default()
     }
 
     /// Returns the style sheet for the colours that are written as codes, which may be empty. They
@@ -436,34 +461,63 @@ fn check_role_exists(role: &Spanned<String>, roles: &[String], diagnostics: &mut
     }
 }
 
-/// Returns the class of a colour, which is written as a name or as a code.
+/// A colour as `deck.toml` has it.
+enum WrittenColour {
+    /// One of the theme's accents, by its class.
+    Class(&'static str),
+    Code(Channels),
+}
+
+impl WrittenColour {
+    /// Parses a name or a code. The error for anything else says what the colour is for.
+    fn parse(
+        colour: &Spanned<String>,
+        purpose: &str,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<WrittenColour> {
+        if colour.value.starts_with('#')
+            && let Some(channels) = theme::parse_colour(&colour.value)
+        {
+            return Some(WrittenColour::Code(channels));
+        }
+
+        let written = colour.value.replace("gray", "grey");
+        let known = ORDINARY_COLOURS
+            .into_iter()
+            .find(|(name, class)| *name == written || *class == written)
+            .map(|(_, class)| WrittenColour::Class(class));
+
+        if known.is_none() {
+            let message = format!("`{}` is not a valid {purpose} colour", colour.value);
+            let names = ORDINARY_COLOURS.map(|(name, _)| format!("`{name}`"));
+            let help = format!(
+                "use a code such as `#8c1515`, or one of {}",
+                names.join(", ")
+            );
+            diagnostics.push(Diagnostic::error(colour.span.clone(), message).help(help));
+        }
+        known
+    }
+}
+
+/// Returns the class of a role's colour, which is written as a name or as a code.
 fn parse_colour(
     colour: &Spanned<String>,
     own_colours: &mut OwnColours,
     diagnostics: &mut Diagnostics,
 ) -> Option<&'static str> {
-    if colour.value.starts_with('#')
-        && let Some(channels) = theme::parse_colour(&colour.value)
-    {
-        return own_colours.add(channels, &colour.span, diagnostics);
+    match WrittenColour::parse(colour, "role", diagnostics)? {
+        WrittenColour::Class(class) => Some(class),
+        WrittenColour::Code(code) => own_colours.add(code, &colour.span, diagnostics),
     }
+}
 
-    let written = colour.value.replace("gray", "grey");
-    let known = ORDINARY_COLOURS
-        .into_iter()
-        .find(|(name, class)| *name == written || *class == written)
-        .map(|(_, class)| class);
-
-    if known.is_none() {
-        let message = format!("`{}` is not a valid role colour", colour.value);
-        let names = ORDINARY_COLOURS.map(|(name, _)| format!("`{name}`"));
-        let help = format!(
-            "use a code such as `#8c1515`, or one of {}",
-            names.join(", ")
-        );
-        diagnostics.push(Diagnostic::error(colour.span.clone(), message).help(help));
+/// Returns the accent of a class as a value of CSS.
+fn accent_css(class: &str) -> String {
+    match MIXED_COLOURS.iter().find(|(mixed, _)| *mixed == class) {
+        Some((_, [one, other])) => format!("color-mix(in srgb, var(--{one}) 50%, var(--{other}))"),
+        None => format!("var(--{class})"),
     }
-    known
 }
 
 fn parse_shape_name(shape: &Spanned<String>, diagnostics: &mut Diagnostics) -> Option<Shape> {

@@ -11,8 +11,11 @@ use std::collections::BTreeMap;
 /// The colours of a theme that lie behind or on the colour of a role.
 const NEIGHBOURS: [&str; 3] = ["paper", "surface", "on-accent"];
 
+/// Those of the house colour, in light and in dark mode. In the dark, the cover has it on `quiet`.
+const HOUSE_NEIGHBOURS: [&[&str]; 2] = [&NEIGHBOURS, &["paper", "surface", "quiet"]];
+
 /// Red, green and blue.
-type Channels = [u8; 3];
+pub(crate) type Channels = [u8; 3];
 
 /// The colours that a deck writes as codes, each for light and for dark mode.
 #[derive(Clone, Debug, Default)]
@@ -42,10 +45,7 @@ impl OwnColours {
     /// Makes each colour legible with the colours of a theme.
     pub fn adapt_to_theme(&mut self, theme: &BTreeMap<&str, ThemeColour>) {
         for mode in 0..2 {
-            let neighbours: Vec<Channels> = NEIGHBOURS
-                .iter()
-                .filter_map(|name| parse_colour(&theme.get(name)?.modes[mode]))
-                .collect();
+            let neighbours = look_up(theme, &NEIGHBOURS, mode);
             for modes in &mut self.0 {
                 modes[mode] = make_legible(modes[mode], &neighbours);
             }
@@ -76,6 +76,23 @@ impl OwnColours {
             });
         rules.collect()
     }
+}
+
+/// Returns a house colour as a value of CSS that is legible in both modes of a theme.
+pub(crate) fn house_colour_css(colour: Channels, theme: &BTreeMap<&str, ThemeColour>) -> String {
+    let [light, dark] = [0, 1].map(|mode| {
+        let neighbours = look_up(theme, HOUSE_NEIGHBOURS[mode], mode);
+        format_code(make_legible(colour, &neighbours))
+    });
+    format!("light-dark({light}, {dark})")
+}
+
+/// Returns those of the named colours that a theme has, in one mode.
+fn look_up(theme: &BTreeMap<&str, ThemeColour>, names: &[&str], mode: usize) -> Vec<Channels> {
+    names
+        .iter()
+        .filter_map(|name| parse_colour(&theme.get(name)?.modes[mode]))
+        .collect()
 }
 
 /// Returns the colour of the nearest lightness that has enough contrast with all `neighbours`. If a

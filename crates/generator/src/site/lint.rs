@@ -37,7 +37,7 @@ use story::Until;
 
 /// The background colours of a theme, each with the text colours used on it.
 const COLOUR_PAIRS: [(&str, &[&str]); 3] = [
-    ("paper", &["ink", "muted", "alarm"]),
+    ("paper", &["ink", "muted", "alarm", "house"]),
     (
         "surface",
         &[

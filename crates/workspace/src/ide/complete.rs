@@ -311,6 +311,11 @@ mod tests {
     }
 
     #[test]
+    fn the_top_of_the_settings_offers_the_house_colour() {
+        assert!(complete("deck.toml", "|\n").contains(&"colour".to_string()));
+    }
+
+    #[test]
     fn the_table_of_values_offers_words_and_styles() {
         let complete = |rest: &str| complete("deck.toml", &format!("title = \"A\"\n{rest}\n"));
         assert!(complete("[|]").contains(&"value".to_string()));

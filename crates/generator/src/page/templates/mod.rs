@@ -147,10 +147,11 @@ impl Templates {
         }
     }
 
-    /// Gives the pages the colours that a deck has chosen for its roles, and its images.
+    /// Gives the pages the colours that a deck has chosen, and its images.
     pub fn for_deck(mut self, looks: &RoleLooks, images: &ImageSet) -> Templates {
         self.images = images.clone();
-        self.styles.set_own_colours(&looks.own_colours_css(":root"));
+        let colours = looks.own_colours_css(":root") + &looks.house_colour_rule();
+        self.styles.set_own_colours(&colours);
         self
     }
 

@@ -60,7 +60,7 @@ impl Styles {
         Styles { sheets: styles }
     }
 
-    /// Adds the style sheet for the colours that a deck writes as codes.
+    /// Adds the style sheet for the colours that `deck.toml` defines.
     pub(crate) fn set_own_colours(&mut self, css: &str) {
         let sheet = LazyStyleSheet::new(&Source::new("own-colours.css", css));
         self.sheets.insert("own-colours".to_string(), sheet);

@@ -195,9 +195,11 @@ impl<'a> DeckParser<'a> {
         let looks = RoleLooks::assign_to_roles(&names, self.is_complete, settings, diagnostics);
         let casts: Vec<_> = scenes.iter().map(|scene| &scene.cast).collect();
         looks.warn_about_identical_looks(&casts, settings, diagnostics);
+        let house_colour = (self.sources.settings.as_ref()).and_then(|deck| deck.colour.as_ref());
         looks
             .with_services(&service_casts, settings)
             .with_theme_colours(self.theme_css(), DEFAULT_VALUE_COLOURS)
+            .with_house_colour(house_colour, self.theme_css(), diagnostics)
     }
 
     /// Turns the table into slides, which can show any of `scenes`. Returns `None` if there is no
