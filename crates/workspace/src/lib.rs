@@ -55,6 +55,7 @@ pub mod ide;
 pub mod import;
 pub mod live;
 mod merge;
+pub mod offer;
 pub mod outline;
 pub mod parsed;
 mod problems;

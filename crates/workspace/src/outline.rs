@@ -3,7 +3,7 @@
 //! It is read from the table, so it also has hidden slides, and works while the deck has errors.
 
 use crate::deck_files::{SETTINGS_FILE, protocol_name};
-use crate::history::offer::Offer;
+use crate::offer::Offer;
 use crate::parsed::ParsedDeck;
 use crate::slice::{SCENES_FILE, decode_text_file};
 use crate::slide_tracker::SlideId;

@@ -8,6 +8,7 @@ use crate::edit::scenes::{
 use crate::edit::slide_table::change_slides;
 use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
+use crate::merge::rows::NEW_TITLE;
 use crate::parsed::{ParsedDeck, SlideTable};
 use crate::slice::{SCENES_FILE, decode_text_file, scene_names_and_ranges};
 use crate::slide_tracker::SlideMove;
@@ -25,9 +26,6 @@ use std::collections::BTreeMap;
 use table::change::Change;
 use table::toml_patch::read_value;
 use table::toml_value::KeyValue;
-
-/// The title of a slide that has just been added. `web/editor/deck.js` has the same.
-pub(crate) const NEW_TITLE: &str = "New slide";
 
 /// An entry in the list of all slides.
 #[derive(Debug, Serialize)]

@@ -7,7 +7,6 @@
 //! version.
 
 mod file_log;
-pub mod offer;
 mod overwritten;
 
 use crate::error::EditError;

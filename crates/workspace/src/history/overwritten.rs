@@ -6,10 +6,10 @@
 
 use crate::error::EditError;
 use crate::history::file_log::FileLog;
-use crate::history::offer::{Answer, Offer, describe_changes};
 use crate::history::{Entry, History, revert_file};
 use crate::merge::FileMerger;
 use crate::merge::match_rows::{list_destinations, match_rows};
+use crate::offer::{Answer, Offer, describe_changes};
 use crate::transaction::{FileChange, SaveChanges, Transaction};
 use deck::image::has_image_extension;
 use generator::site::{Folder, Inputs};

@@ -1,6 +1,5 @@
 //! Turns three versions of a table into the changes of cells and rows that merge them.
 
-use crate::edit::slides::NEW_TITLE;
 use crate::merge::match_rows::{
     Row, list_destinations, list_moved_rows, match_rows, pair_similar_rows,
 };
@@ -11,6 +10,9 @@ use std::collections::BTreeSet;
 use table::change::Change;
 use table::schema::Schema;
 use table::{sheet, tsv};
+
+/// The title of a slide that has just been added. `web/editor/deck.js` has the same.
+pub(crate) const NEW_TITLE: &str = "New slide";
 
 /// The texts of a table, however its file encodes them.
 pub struct Grid {

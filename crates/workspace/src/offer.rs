@@ -82,7 +82,7 @@ pub struct Mark {
 }
 
 /// Lists the differences between the `current` and the `restored` version of a file.
-pub(super) fn describe_changes(
+pub(crate) fn describe_changes(
     merger: &FileMerger<'_>,
     current: &[u8],
     restored: &[u8],
