@@ -124,6 +124,19 @@ fn publish_and_rebuild(folder: &Path, deck: &str) -> Files {
 }
 
 #[test]
+fn a_published_lesson_rewinds_the_same_slides() {
+    let slides = "state,title,subtitle,scene,rewind\n1,A,a,,\n2,B,b,,\n3,C,c,pay,\n4,D,d,pay,1\n";
+    let scenes = "[scene.pay]\nslides = [1, 2]\ncast = { shop = 1, bank = 1 }\n\
+                  story = [{ say = 'It asks.', do = 'shop > bank: pay' }]\n";
+    let folder = create_project(&[
+        ("content/slides.csv", slides),
+        ("content/deck.toml", "change = true"),
+        ("content/scenes.toml", scenes),
+    ]);
+    publish_and_rebuild(folder.path(), "content");
+}
+
+#[test]
 fn a_published_lesson_has_only_what_its_slides_show() {
     let slides = "Heading,Body,Image,Speaker script,Remarks,scene,hidden
 One,\"First\n\n::: notes\nSECRET block\n:::\",shown.svg,SECRET note,SECRET remark,,

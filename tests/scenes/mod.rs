@@ -16,5 +16,6 @@ pub mod recorded;
 pub mod rewording;
 mod runs;
 mod services;
+mod split_slides;
 pub mod stories;
 pub mod story_changes;

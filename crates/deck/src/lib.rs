@@ -116,6 +116,11 @@ impl Deck {
         self.slides.iter().map(|slide| slide.scene.as_deref())
     }
 
+    /// Whether the slide at `index` is the cover: the first slide, if it has no title.
+    pub fn is_cover(&self, index: usize) -> bool {
+        index == 0 && self.slides[index].title.text.is_empty()
+    }
+
     /// Whether a slide shows this scene, if only a hidden one, or it is the deck's `picture`.
     pub fn uses_scene(&self, name: &str) -> bool {
         let picture = self.settings.picture.as_ref();

@@ -161,6 +161,7 @@ impl Draft {
             parsed: self.parsed.into(),
             run: self.run,
             number_variants: variants.map(|draft| draft.into_scene(styles)).collect(),
+            ending: None,
         }
     }
 }

@@ -1,13 +1,14 @@
 //! A finished scene, as pages, handouts and exports get it.
 
+use crate::appearance::still::StillPicture;
 use crate::exercise::variant::Variant;
-use crate::picture::frames::key_frames::{KeyFrame, build_final_frame};
+use crate::picture::frames::key_frames::{KeyFrame, build_final_frame, build_key_frames};
 use crate::picture::frames::moment::OpeningMoment;
 use crate::picture::frames::poster::{Poster, find_poster};
 use crate::picture::space::reserve_space;
 use crate::play::Play;
 use crate::run::{JudgedAnswer, Run};
-use crate::{ParsedScene, Picture};
+use crate::{ParsedScene, Picture, SceneKind};
 use deck::code::highlight::escape_html;
 use deck::slides::Slide;
 use std::sync::Arc;
@@ -25,6 +26,8 @@ pub struct Scene {
     pub picture: Picture,
     /// A scene for each of [`ParsedScene::number_variants`].
     pub number_variants: Vec<Scene>,
+    /// All that it shows, if it is the still picture of the end of another scene's story.
+    pub ending: Option<Arc<KeyFrame>>,
 }
 
 impl Scene {
@@ -70,7 +73,34 @@ impl Scene {
 
     /// Returns the moment before its story begins.
     pub fn opening_moment(&self) -> OpeningMoment<'_> {
-        OpeningMoment::new(&self.picture, self.play())
+        match &self.ending {
+            Some(frame) => OpeningMoment::from(&**frame),
+            None => OpeningMoment::new(&self.picture, self.play()),
+        }
+    }
+
+    /// Returns the play whose story a later slide can go on from. The author's story counts even if
+    /// the deck does not tell it. Games and exercises have none, because readers decide their end.
+    pub fn play_with_ending(&self) -> Option<&Play> {
+        let mut plays = self.play().into_iter().chain(self.parsed.play());
+        let play = plays.find(|play| !play.story().beats.is_empty())?;
+        (!play.search().is_dare() && self.parsed.exercise().is_none()).then_some(play)
+    }
+
+    /// Returns the picture as its story leaves it, as a scene in which nothing happens.
+    pub fn ending_as_still_picture(&self) -> Option<Scene> {
+        let frame = build_key_frames(&self.picture, self.play_with_ending()?).pop()?;
+        let parsed = ParsedScene {
+            kind: SceneKind::Still(StillPicture::default()),
+            ..ParsedScene::clone(&self.parsed)
+        };
+        Some(Scene {
+            parsed: parsed.into(),
+            run: None,
+            picture: frame.picture.clone(),
+            number_variants: Vec::new(),
+            ending: Some(frame.into()),
+        })
     }
 
     /// Returns the end of its story without any messages, if it has a story.
@@ -122,6 +152,7 @@ impl Scene {
             run: Some(play.into()),
             picture,
             number_variants: Vec::new(),
+            ending: None,
         })
     }
 
@@ -139,6 +170,7 @@ impl Scene {
             parsed: self.parsed.clone(),
             run: Some(run),
             number_variants: Vec::new(),
+            ending: None,
         })
     }
 

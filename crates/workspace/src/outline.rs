@@ -200,6 +200,8 @@ fn list_flag_columns() -> Vec<(&'static str, &'static str, bool)> {
         .filter(|column| column.spec().cell_type == CellType::Flag)
         // Hiding is an action of its own, because a spreadsheet can also hide a row.
         .filter(|column| **column != SlideColumn::Hidden)
+        // What an empty cell means there depends on the slide before.
+        .filter(|column| **column != SlideColumn::Rewind)
         .map(|column| {
             let is_on_by_default = *column != SlideColumn::OneByOne;
             (column.name(), column.spec().label, is_on_by_default)

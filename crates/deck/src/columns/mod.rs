@@ -88,6 +88,8 @@ slide_columns! {
     More "more": Text(Block, Template), Optional, Slide, "more";
     /// The scene that the slide shows.
     Scene "scene": SceneName, Optional, Picture, "scene";
+    /// Whether a scene starts again if the slide before has it, too.
+    Rewind "rewind": Flag, Optional, Picture, "the picture starts again";
     /// Whether the slide is left out.
     Hidden "hidden": Flag, Optional, Slide, "hidden";
     /// Whether the items of lists appear one by one.

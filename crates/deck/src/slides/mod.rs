@@ -85,6 +85,9 @@ pub struct Slide {
     pub former_page: Option<String>,
     /// The name of the scene that it shows, if there is one.
     pub scene: Option<String>,
+    /// Whether that scene starts again if the slide before has it, too. `None` leaves that to the
+    /// scene.
+    pub rewinds: Option<bool>,
     /// Its title; may be empty. The name of a section if the slide has a headline.
     pub title: Caption,
     /// The headline; may be empty.
@@ -126,6 +129,7 @@ impl Slide {
             | SlideColumn::NextEnabled
             | SlideColumn::ResetEnabled
             | SlideColumn::Scene
+            | SlideColumn::Rewind
             | SlideColumn::Hidden
             | SlideColumn::OneByOne
             | SlideColumn::Page => None,
@@ -355,6 +359,7 @@ impl<'t> Outline<'t> {
             caption: render(SlideColumn::Subtitle),
             more: render(SlideColumn::More),
             notes: render(SlideColumn::Notes),
+            rewinds: self.parse_rewind(position, diagnostics),
             is_one_by_one: reveal.is_one_by_one,
             is_card: reveal.is_card,
             opacity: cells
@@ -363,6 +368,18 @@ impl<'t> Outline<'t> {
             navigation: Navigation::parse(cells, diagnostics),
             span: cells.span(),
         }
+    }
+
+    /// Parses the column `rewind` of a visible slide. A scene whose `slides` list this slide after
+    /// the one before is meant to play on both.
+    fn parse_rewind(&self, position: usize, diagnostics: &mut Diagnostics) -> Option<bool> {
+        let row = &self.visible[position];
+        let is_listed =
+            self.scene(row).is_some() && row.cells.non_empty(SlideColumn::Scene).is_none();
+        let is_repeated =
+            position > 0 && self.scene(&self.visible[position - 1]) == self.scene(row);
+        let written = row.cells.flag(SlideColumn::Rewind, diagnostics);
+        written.or((is_listed && is_repeated).then_some(true))
     }
 
     /// Decides in which steps the caption of a row appears.

@@ -37,8 +37,13 @@ pub fn write_public_table(
 ) -> PublicTable {
     let outline = Outline::new(table, scenes, &mut Vec::new());
     let mut texts = BTreeMap::new();
-    let rows = outline.visible.iter();
-    let rows = rows.map(|row| copy_cells(&outline, row, has_notes, &mut texts));
+    let rows = outline.visible.iter().enumerate().map(|(position, row)| {
+        let mut cells = copy_cells(&outline, row, has_notes, &mut texts);
+        if let Some(rewinds) = outline.parse_rewind(position, &mut Vec::new()) {
+            cells.insert(SlideColumn::Rewind.name(), u8::from(rewinds).to_string());
+        }
+        cells
+    });
     let rows = number_rows(&outline, rows.collect());
 
     let is_cards = table.has_answers();

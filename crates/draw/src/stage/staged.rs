@@ -135,7 +135,13 @@ fn draw_layers(drawing: Drawing<'_>, opening: &Frame) -> Layers {
     // Without a script, a sequence diagram is whole.
     if let Some(history) = picture.sequence_diagram() {
         let (whole, _) = draw_sequence_diagram(drawing, history);
-        below_actors.push(whole);
+        // The page hides it until the player has drawn it, which would be never in a still picture.
+        let class = if picture.plays() {
+            "history"
+        } else {
+            "history drawn"
+        };
+        below_actors.push(whole.set("class", class));
     }
 
     for (&layer, group) in &opening.layers {

@@ -39,6 +39,8 @@ pub struct Storyboards<'a> {
     all: Vec<Storyboard<'a>>,
     /// For each slide, the index in `all` of its scene, if it has one.
     by_slide: Vec<Option<usize>>,
+    /// The slides that show only how the story of their scene has ended, by their index.
+    endings: BTreeMap<usize, Storyboard<'a>>,
 }
 
 impl<'a> Storyboards<'a> {
@@ -60,7 +62,27 @@ impl<'a> Storyboards<'a> {
         for (scene, neighbours) in scenes.iter().zip(find_neighbours(scenes, &by_slide)) {
             all.push(Storyboard::new(Cow::Borrowed(scene), neighbours, looks));
         }
-        Storyboards { all, by_slide }
+        Storyboards {
+            all,
+            by_slide,
+            endings: BTreeMap::new(),
+        }
+    }
+
+    /// Lets the slide at `index` show the picture as the story of its scene leaves it, if that has
+    /// a story.
+    pub fn show_ending(&mut self, index: usize) {
+        let Some(played) = self.by_slide[index].map(|scene| &self.all[scene]) else {
+            return;
+        };
+        let Some(still) = played.scene.ending_as_still_picture() else {
+            return;
+        };
+        let ending = Storyboard {
+            continued: Some(played.scene.picture.clone()),
+            ..Storyboard::new(Cow::Owned(still), played.neighbours.clone(), played.looks)
+        };
+        self.endings.insert(index, ending);
     }
 
     /// Returns the storyboard of every scene, also of those that no slide shows.
@@ -70,7 +92,8 @@ impl<'a> Storyboards<'a> {
 
     /// Returns the storyboard of the slide at `index`, or `None` if that has only text.
     pub fn of_slide(&self, index: usize) -> Option<&Storyboard<'a>> {
-        self.by_slide[index].map(|scene| &self.all[scene])
+        let whole = self.by_slide[index].map(|scene| &self.all[scene]);
+        self.endings.get(&index).or(whole)
     }
 
     /// Lists the scene of each slide, in the order of the slides.
@@ -83,8 +106,11 @@ impl<'a> Storyboards<'a> {
 
 /// A scene with its moments and layouts. None of them changes once it has been computed.
 pub struct Storyboard<'a> {
-    /// Owned only for the variant of an exercise, which is not among the scenes of the deck.
+    /// Owned only for the variant of an exercise and for the end of a story, which are not among
+    /// the scenes of the deck.
     scene: Cow<'a, Scene>,
+    /// For the end of a story, the picture on which that opens. Both have its layouts.
+    continued: Option<Picture>,
     neighbours: Option<Arc<Neighbours>>,
     looks: &'a RoleLooks,
     /// If the scene is an exercise, its first variant as a still picture.
@@ -114,6 +140,7 @@ impl<'a> Storyboard<'a> {
             .map(|variant| Box::new(Storyboard::new(Cow::Owned(variant), None, looks)));
         Storyboard {
             scene,
+            continued: None,
             neighbours,
             looks,
             first_variant,
@@ -210,7 +237,8 @@ impl<'a> Storyboard<'a> {
         if let Some((_, layout)) = layouts.iter().find(|(known, _)| *known == viewport) {
             return Arc::clone(layout);
         }
-        let layout = Arc::new(self.arrange(&self.scene.picture, viewport));
+        let opening = self.continued.as_ref().unwrap_or(&self.scene.picture);
+        let layout = Arc::new(self.arrange(opening, viewport));
         layouts.push((viewport, Arc::clone(&layout)));
         layout
     }

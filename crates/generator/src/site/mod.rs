@@ -41,6 +41,7 @@ mod render;
 mod scene_cache;
 pub mod screen;
 mod slideshow;
+mod split_slides;
 pub mod translations;
 
 pub use content::{load_content, load_content_within};

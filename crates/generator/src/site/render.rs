@@ -16,6 +16,7 @@ use crate::site::lint;
 use crate::site::output::{Site, SlidePage};
 use crate::site::scene_cache::SceneCache;
 use crate::site::slideshow::Slideshow;
+use crate::site::split_slides::warn_about_rewinding;
 use crate::site::translations::{Edition, other_language_links};
 use checker::threads;
 use deck::Deck;
@@ -50,6 +51,7 @@ pub(super) fn render_site(
     let options = target.inputs.extras;
 
     lint::warn_about_unseen_content(deck, storyboards, &content.scenes, diagnostics);
+    warn_about_rewinding(deck, &content.scenes, diagnostics);
     if options.advice {
         let theme = target
             .files

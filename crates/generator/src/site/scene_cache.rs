@@ -113,6 +113,10 @@ impl EarlierParts for CacheOfContent<'_> {
         description: &str,
         make: &dyn Fn() -> Part,
     ) -> Part {
+        // The end of a story has the name of its scene, and is only one picture.
+        if of.scene().ending.is_some() {
+            return make();
+        }
         let scene_key = self.keys[&*of.scene().parsed.name].get_or_init(|| self.compute_key(of));
         let Some(scene_key) = scene_key else {
             return make();

@@ -5,8 +5,10 @@ use crate::page::course::series::Series;
 use crate::page::renderer::PageRenderer;
 use crate::page::templates::Templates;
 use crate::site::content::Content;
+use crate::site::split_slides::find_continuing_slides;
 use deck::Deck;
 use deck::caption::Caption;
+use deck::slides::Slide;
 use draw::storyboard::Storyboards;
 use scene::Scene;
 use std::collections::BTreeSet;
@@ -31,11 +33,21 @@ impl<'a> Slideshow<'a> {
             remove_questions(deck, &content.scenes);
         }
 
+        // The slide before has answered the question that a copy of its row still has.
+        let continuing = find_continuing_slides(deck, &content.scenes);
+        for index in &continuing {
+            remove_question(&mut deck.slides[*index]);
+        }
+
         let deck = content.deck.as_ref()?;
+        let mut storyboards = Storyboards::new(deck.scene_names(), &content.scenes, &content.looks);
+        for index in continuing {
+            storyboards.show_ending(index);
+        }
         Some(Slideshow {
             content,
             deck,
-            storyboards: Storyboards::new(deck.scene_names(), &content.scenes, &content.looks),
+            storyboards,
         })
     }
 
@@ -75,8 +87,15 @@ fn remove_questions(deck: &mut Deck, scenes: &[Scene]) {
             .scene
             .as_ref()
             .is_some_and(|name| story_scenes.contains(name));
-        if had_story && !slide.heading_text().is_empty() {
-            slide.question = Caption::default();
+        if had_story {
+            remove_question(slide);
         }
+    }
+}
+
+/// Removes the question of a slide, unless that would leave it without a heading.
+fn remove_question(slide: &mut Slide) {
+    if !slide.heading_text().is_empty() {
+        slide.question = Caption::default();
     }
 }

@@ -69,7 +69,7 @@ impl PageRenderer<'_> {
     }
 
     pub(crate) fn is_cover(&self, index: usize) -> bool {
-        index == 0 && self.deck.slides[index].title.text.is_empty()
+        self.deck.is_cover(index)
     }
 
     /// Whether a slide opens the deck or a part of it with a title of its own, and little else.

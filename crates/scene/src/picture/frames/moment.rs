@@ -118,6 +118,20 @@ impl<'a> OpeningMoment<'a> {
     }
 }
 
+/// A picture can open where a sentence has ended. No actor stands out then, because that sentence
+/// is no longer shown.
+impl<'a> From<&'a KeyFrame> for OpeningMoment<'a> {
+    fn from(frame: &'a KeyFrame) -> OpeningMoment<'a> {
+        OpeningMoment {
+            picture: &frame.picture,
+            walled: None,
+            flights: frame.flights.clone(),
+            history: frame.picture.sequence_diagram().cloned(),
+            overlay: frame.overlay.clone(),
+        }
+    }
+}
+
 /// Returns the messages that are on their way before anything has happened.
 fn list_opening_flights(picture: &Picture, play: Option<&Play>) -> Vec<Flight> {
     if let Some(play) = play
