@@ -8,7 +8,7 @@ import { arrange } from "../reader/arrange.js";
 import { hangLines } from "../reader/code_lines.js";
 import { continueDiagrams, flowDiagrams, narrowDiagrams } from "./diagrams.js";
 import { keepPhotosSmall } from "./photos.js";
-import { takeAnswer } from "./sheets.js";
+import { addEnding, takeAnswer } from "./sheets.js";
 
 /** The rest of a wrapped line of code is indented by at most this many characters. */
 const HANG_MAX = 28;
@@ -91,7 +91,7 @@ function removeAnswers() {
 
 /** Undoes what the previous choice has done to the sheets. */
 function restoreSheets() {
-  for (const copy of findAll(".sheet[data-copy]")) copy.remove();
+  for (const copy of findAll(".sheet[data-copy], .sheet > .ending")) copy.remove();
   for (const [part, original] of originals) {
     part.replaceChildren(...original.cloneNode(true).childNodes);
   }
@@ -103,10 +103,11 @@ function restoreSheets() {
  * The paper is the reader's own. Only `synod pdf`, which has no printer, names one.
  */
 function show() {
-  const { value, dataset } = choices.find((choice) => choice.checked);
+  const { value, dataset, classList } = choices.find((choice) => choice.checked);
 
   restoreSheets();
   if (value === "quiz") removeAnswers();
+  if (classList.contains("several")) findAll(".has-ending").forEach(addEnding);
   // Each sheet takes a layout of the whole document, and plain text that flows needs none.
   const needsSizes = (/** @type {HTMLElement} */ sheet) =>
     value !== "all" || find("img, math, table, pre, .mermaid", sheet);

@@ -1,5 +1,5 @@
 /** Turns a slide that changes on the screen into sheets, which cannot change. */
-import { findAll } from "../shared/make.js";
+import { find, findAll } from "../shared/make.js";
 
 /** Copies a sheet without its anchor and its bookmark. @param {HTMLElement} sheet */
 export function copySheet(sheet) {
@@ -8,6 +8,25 @@ export function copySheet(sheet) {
   copy.dataset.copy = "";
   for (const heading of findAll("h1, h2", copy)) heading.setAttribute("role", "none");
   return copy;
+}
+
+/**
+ * Gives a slide a copy of the last frame of its story, for the layouts that leave stories out.
+ * @param {Element} sheet
+ */
+export function addEnding(sheet) {
+  // A short story is on the sheet of its slide. Any other follows it, and numbers its frames.
+  let last = sheet;
+  while (last.nextElementSibling?.matches(".run")) last = last.nextElementSibling;
+  const frame = find(":scope > figure:last-of-type", last);
+  // A deck's own template may leave the frames out.
+  if (!frame) return;
+
+  const ending = /** @type {HTMLElement} */ (frame.cloneNode(true));
+  if (last !== sheet) find("figcaption > b", ending)?.remove();
+  find(".rule", ending)?.remove();
+  ending.className = "ending";
+  sheet.append(ending);
 }
 
 /**

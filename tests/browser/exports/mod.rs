@@ -2,6 +2,7 @@
 
 pub mod animated_svg;
 pub mod files;
+mod handouts;
 mod mixed_content;
 pub mod powerpoint;
 
@@ -17,6 +18,7 @@ in_engine! { chromium, CHROMIUM:
     files::png_has_double_resolution,
     files::pdf_has_the_chosen_pages_and_bookmarks,
     files::link_preview_shows_the_whole_slide,
+    handouts::several_slides_on_a_sheet_show_how_their_stories_end,
     mixed_content::every_public_word_is_exported_and_no_private_one,
     powerpoint::texts_stay_text,
     powerpoint::turned_png_is_exported_upright,

@@ -2,7 +2,8 @@
 //!
 //! The page of a slide with a scene contains its own print version. `print.html` contains that of
 //! the whole deck, with every step of each story as a space-time diagram. At its top, readers can
-//! choose slides only, several per sheet, or with notes; CSS does the rest.
+//! choose slides only, several per sheet, or with notes; CSS does the rest. Several per sheet leave
+//! no room for stories, so `web/paper/sheets.js` then puts the last frame of each on its slide.
 
 use crate::page::context::{
     DiagramPart, PrintPage, PrintedFrame, PrintedScene, PrintedStory, Sheet, join_classes,
@@ -208,6 +209,11 @@ impl PageRenderer<'_> {
         let answers = build_answer_contexts(slide, scene);
         let is_cover = self.is_cover(index);
         let is_filled = text::find_backdrop(slide, scene).is_some();
+        // The end of a story would answer the slide's question, and a cover has its poster.
+        let has_ending = play.is_some()
+            && scene.and_then(Scene::play_with_ending).is_some()
+            && !slide.asks_question()
+            && !is_cover;
 
         Sheet {
             page: &slide.page,
@@ -222,6 +228,7 @@ impl PageRenderer<'_> {
                 ("plain", scene.is_none() && !is_cover),
                 ("text-cover", self.is_text_cover(index, scene)),
                 ("filled", is_filled),
+                ("has-ending", has_ending),
                 ("opening", !is_filled && self.is_opening(index, scene)),
             ]),
             is_card: slide.is_card,
