@@ -38,6 +38,37 @@ fn runs_without_stories_equal_the_simulated_ones() {
     assert!(bake_and_compare(folder.path()) > 200);
 }
 
+#[test]
+#[cfg_attr(not(feature = "tools"), ignore = "needs Node.js: tests/run")]
+fn clicks_that_race_a_demo_equal_the_simulated_ones() {
+    let folder = TempDir::new().expect("a folder can be made");
+    let content = folder.path().join("content");
+    let protocol = "protocols/broadcast.protocol";
+    fs::create_dir_all(content.join("protocols")).expect("a folder can be made");
+    fs::copy(
+        repository_root().join("content").join(protocol),
+        content.join(protocol),
+    )
+    .expect("it is there");
+    let scenes = "[scene.race]
+        protocol = 'broadcast'
+        cast = { client = 2, replica = 3 }
+        drive = 'auto'
+        demo = ['client 1', 'client 2']";
+    let slides = "state\ttitle\tsubtitle\tscene\n0\tCover\t\t\n1\tRace\tClick both.\trace\n";
+    for (file, text) in [
+        ("deck.toml", ""),
+        ("scenes.toml", scenes),
+        ("slides.tsv", slides),
+    ] {
+        fs::write(content.join(file), text).expect("it can be written");
+    }
+
+    assert!(bake_and_compare(folder.path()) > 10);
+    let [baked, simulated] = ["baked", "simulated"].map(|out| folder.path().join(out));
+    compare_runs(&baked, &simulated, &["--waits"]);
+}
+
 /// No lesson has the key, but their scenes are of many more kinds than those of Paxos.
 #[test]
 #[ignore = "slow: tests/run full"]

@@ -9,7 +9,8 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { raw } from "../../web/player/simulation/evaluate.js";
 import { fromFragment, isAsLinked } from "../../web/player/simulation/link.js";
-import { decodeFilm } from "../../web/replay/film.js";
+import { findRaceTime } from "../../web/player/source/races.js";
+import { decodeFilm, exitAt } from "../../web/replay/film.js";
 import { Run } from "../../web/replay/run.js";
 
 const ENTITIES = { "&lt;": "<", "&gt;": ">", "&quot;": '"', "&#39;": "'", "&amp;": "&" };
@@ -73,6 +74,24 @@ function checkSigns(baked) {
   }
 }
 
+/** During the story, no actor that the simulator lets act is refused, and both agree on races. */
+function compareClicks(scene, film, story) {
+  for (const { at, view } of story.shots.filter((shot) => shot.run === story)) {
+    const run = startRun(scene);
+    run.navigation.toBeat(0);
+    run.to(at);
+    run.toggle();
+    if (run.now !== at || run.isOwn()) continue;
+
+    const { acts } = run.offers();
+    for (const me of scene.actors.filter(({ id }) => acts[id][0] === "act")) {
+      assert.equal(film.notices[view.signs.notices][me.id], null, `${me.name} at ${at}`);
+      const isRacing = exitAt(story, me.id, at).at <= run.steps[run.beat() - 1].end;
+      assert.equal(isRacing, !!findRaceTime(scene, run, me), `${me.name} races at ${at}`);
+    }
+  }
+}
+
 /** The longest wait: a message's whole way, and then a glance at the sentence about its arrival. */
 const WAIT_MS_MAX = 2000;
 
@@ -100,6 +119,7 @@ for (const page of names.filter((name) => /^(\d+|index)\.html$/.test(name))) {
     try {
       checkSigns(baked);
       if (process.argv.includes("--waits")) checkWaits(slide.film, baked);
+      if (baked.kind === "story") compareClicks(readScene(page), slide.film, baked);
       compareRun(readScene(page), slide, baked);
     } catch (error) {
       console.error(`${page}#run=${baked.link}/${baked.end}: ${error.message}`);

@@ -159,6 +159,30 @@ test("a click that comes while the story's step still plays is meant for its end
   assert.equal(run.sentence().words, "Server 1 hears 1 from client.");
 });
 
+test("where actors act by themselves, a click on another actor races the story's step", () => {
+  const told = [
+    [[400, "act", 0], [3400, "act", 1]], [[0, 2, 0, 1100], [1, 2, 0, 1100]], beats(3000, 6000), true,
+  ];
+  const clickAfter = (ms, actor, more) => {
+    const run = start({ cast: [2, 1], told, ...more });
+    run.click(move("act", 0));
+    run.tick(ms);
+    const signed = run.offers().signed.map(({ id }) => id);
+    assert.ok(run.click(move("act", actor)));
+    return { signed, place: run.isOwn() ? run.clicks.at(-1).at : `beat ${run.beat()}` };
+  };
+
+  assert.deepEqual(clickAfter(600, 1), { signed: [], place: 601 });
+  assert.deepEqual(clickAfter(100, 1), { signed: [], place: 401 }, "the first click stays");
+  assert.deepEqual(clickAfter(1600, 1), { signed: [1], place: "beat 2" }, "the race is over");
+  assert.deepEqual(clickAfter(600, 1, { guided: true }), { signed: [1], place: "beat 2" });
+  assert.equal(clickAfter(600, 0).place, 3001, "nobody races themselves");
+
+  // Here the first request arrives in a step of its own, which the second click must not wait for.
+  const split = { told: [told[0], told[1], beats(850, 3000, 6000), true] };
+  assert.equal(clickAfter(600, 1, split).place, 851);
+});
+
 test("the actor with the latest news leads on, and a guided scene offers only its story", () => {
   const run = start({ drive: "step", program: QUEUED });
   run.click(move("act", 0));

@@ -33,6 +33,7 @@ const SOURCE = {
   obviousMove: (_moment, { id }) => ({ what: "act", actor: id }),
   countMatchingBeats: (_story, _run, beat, [{ what, actor }]) =>
     (beat === 0 && what === "act" && actor === 0 ? 1 : 0),
+  findRaceTime: () => undefined,
 
   planBranch({ seed }, time, [move]) {
     if (move.what !== "kill") return undefined;

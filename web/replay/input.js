@@ -16,10 +16,10 @@ export function listenToPicture(film, run, figures) {
 
     // What this click can do depends on the one before it, which may still be pending.
     run.afterClick(() => {
+      const notice = film.notices[run.shot().view.signs.notices][id];
       // The second half of a double click needs no notice that the actor has already acted.
-      const { ready, notices } = run.shot().view.signs;
-      if (nClicks < 2) say(film.notices[notices][id]);
-      if (ready.includes(id)) run.click(id);
+      if (nClicks < 2) say(notice ?? "");
+      if (notice === null) run.click(id);
     });
   });
 }

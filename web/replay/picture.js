@@ -169,11 +169,13 @@ export class Picture {
     const run = this.#run;
     // A reader who has had their own run is only asked to watch the story.
     const isWatching = !!run.navigation.runBeforeStory();
+    // A click may come before the ring, and has to show all the same.
+    const pressed = run.motion?.exit?.actor === id;
     const classes = {
-      ready: signs.ready.includes(id),
+      ready: pressed || signs.ready.includes(id),
       suggested: signs.lead === id && !isWatching,
       optional: signs.optional.includes(id) || isWatching,
-      pressed: run.motion?.exit?.actor === id,
+      pressed,
     };
     for (const [name, isOn] of Object.entries(classes)) figure.classList.toggle(name, isOn);
 

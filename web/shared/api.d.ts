@@ -457,9 +457,9 @@ traffic: Array<Array<number>>,
  */
 lines: Array<FilmLine>,
 /**
- * For each actor, the notice after a click that does nothing.
+ * For each actor, the notice after a click that does nothing. One without it can be clicked.
  */
-notices: Array<Array<string>>,
+notices: Array<Array<string | null>>,
 /**
  * The places in each layout, by the class of its parts.
  */
@@ -1983,7 +1983,7 @@ optional: Array<number>,
  */
 lead?: number,
 /**
- * The index of the notices for the others.
+ * The index of the notices for those that cannot be clicked.
  */
 notices: number, };
 

@@ -131,6 +131,18 @@ pub(crate) fn count_matching_beats(
         return Ok(0);
     }
 
+    // Where the time of a click matters, it must not wait for a sentence about others either.
+    let actor = clicks.last().and_then(|click| match click.action {
+        ClickAction::Act(actor) | ClickAction::Do(actor, _) => Some(actor),
+        _ => None,
+    });
+    let mut next_events = play.story().events_of_beat(n_told).iter();
+    let acts_next =
+        next_events.any(|event| matches!(event.step, Step::Do(doer, _) if Some(doer) == actor));
+    if play.drive().is_automatic() && n_told > 0 && !acts_next {
+        return Ok(0);
+    }
+
     let alone = simulate(play, 0, clicks, Until::Rest)?;
     if alone.cycle_start_ms.is_some() || !alone.ignored_clicks.is_empty() {
         return Ok(0);

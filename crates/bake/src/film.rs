@@ -39,8 +39,8 @@ pub struct Film {
     pub traffic: Vec<Vec<usize>>,
     /// What the slide says.
     pub lines: Vec<Line>,
-    /// For each actor, the notice after a click that does nothing.
-    pub notices: Vec<Vec<String>>,
+    /// For each actor, the notice after a click that does nothing. One without it can be clicked.
+    pub notices: Vec<Vec<Option<String>>>,
     /// The places in each layout, by the class of its parts.
     pub layouts: BTreeMap<&'static str, FilmLayout>,
     /// The time of each moment in the story's diagram, and its y coordinate there.
@@ -195,7 +195,7 @@ pub struct ViewSigns {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub lead: Option<u8>,
-    /// The index of the notices for the others.
+    /// The index of the notices for those that cannot be clicked.
     pub notices: usize,
 }
 

@@ -21,7 +21,8 @@
 //! A reader who clicks client 2 after 0.8 seconds gets the next moment in the tree, `1a0.1002a1`.
 //!
 //! 1. [`tree`] finds these runs, or else the [`obstacle`] for which the scene keeps the simulator.
-//!    It asks `clicks` what a click does, and `moments` when to try it.
+//!    It asks `clicks` what a click does, `moments` when to try it, and `races` whether it
+//!    interrupts the story.
 //! 2. [`narrator`] gives each of the reader's runs its sentences and its ending.
 //! 3. [`shots`] cuts each run into shots, during which only messages move, and has the package
 //!    `draw` paint them. The result is a [`film::Film`].
@@ -31,13 +32,15 @@
 //! - A baked run is a seed and timed clicks like any other. Its link gives the simulator the same
 //!   events, values and ending. Only the wording and the pace may differ.
 //! - No baked run breaks a claim, and every one comes to rest.
-//! - Whoever has a ring can be clicked: the tree has a run for that click.
+//! - Whoever has a ring can be clicked: the tree has a run for that click. A click that comes
+//!   before its ring is kept until its moment, if the simulator would accept it.
 
 mod clicks;
 pub mod film;
 mod moments;
 pub mod narrator;
 pub mod obstacle;
+mod races;
 mod recording;
 pub mod shots;
 mod signs;

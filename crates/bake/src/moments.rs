@@ -17,6 +17,7 @@
 
 use crate::clicks::{click_for, has_same_values, list_choices};
 use crate::obstacle::Obstacle;
+use crate::races::Race;
 use crate::recording::{Recording, simulate};
 use protocol::value::ActorId;
 use scene::play::Play;
@@ -55,33 +56,60 @@ pub(crate) fn choose_clicks(
     let mut clicks = Vec::new();
     for (from_ms, to_ms) in list_ready_periods(play, recording, start_ms, actor)? {
         let attempts = try_clicks(play, recording, actor, from_ms, to_ms)?;
-
         // A reader who has clicked while the message was on its way should not wait any longer.
         let follows_arrival = from_ms > start_ms;
-        let (mut needed_ms, mut kept_ms) = (from_ms, from_ms);
-        for (index, attempt) in attempts.iter().enumerate() {
-            let next = attempts.get(index + 1);
-            let gap_ms_max = GAP_MS.max(needed_ms - from_ms);
-            let is_needed = (index == 0 && follows_arrival)
-                || next.is_none_or(|next| {
-                    next.time_ms - needed_ms > gap_ms_max
-                        || !has_same_values(&attempt.outcome, &next.outcome)
-                });
-            // Saved links name the needed moments, so those before events must not shift them.
-            if is_needed {
-                needed_ms = attempt.time_ms;
-            }
-
-            let count_events = |it: &Attempt| recording.n_events_at(it.time_ms + LEAD_MS - 1);
-            let precedes_event =
-                next.is_some_and(|next| count_events(next) > count_events(attempt));
-            if is_needed || (precedes_event && attempt.time_ms >= kept_ms + WAIT_MS) {
-                clicks.push((attempt.time_ms + 1, attempt.action));
-                kept_ms = attempt.time_ms;
-            }
-        }
+        clicks.extend(keep_moments(recording, &attempts, from_ms, follows_arrival));
     }
     Ok(clicks)
+}
+
+/// Returns the clicks on an actor that get a run during a race with the story, each with its time.
+pub(crate) fn choose_racing_clicks(
+    play: &Play,
+    story: &Recording,
+    race: &Race,
+    actor: ActorId,
+) -> Result<Vec<(u32, ClickAction)>, Obstacle> {
+    let to_ms = last_moment_before(race.until_ms).max(race.from_ms);
+    let attempts = try_clicks(play, story, actor, race.from_ms, to_ms)?;
+    Ok(keep_moments(story, &attempts, race.from_ms, false))
+}
+
+/// Thins out the attempts of a period that begins at `from_ms`.
+fn keep_moments(
+    recording: &Recording,
+    attempts: &[Attempt],
+    from_ms: u32,
+    keeps_first: bool,
+) -> Vec<(u32, ClickAction)> {
+    let mut clicks = Vec::new();
+    let (mut needed_ms, mut kept_ms) = (from_ms, from_ms);
+    for (index, attempt) in attempts.iter().enumerate() {
+        let next = attempts.get(index + 1);
+        let gap_ms_max = GAP_MS.max(needed_ms - from_ms);
+        let is_needed = (index == 0 && keeps_first)
+            || next.is_none_or(|next| {
+                next.time_ms - needed_ms > gap_ms_max
+                    || !has_same_values(&attempt.outcome, &next.outcome)
+            });
+        // Saved links name the needed moments, so those before events must not shift them.
+        if is_needed {
+            needed_ms = attempt.time_ms;
+        }
+
+        let count_events = |it: &Attempt| recording.n_events_at(it.time_ms + LEAD_MS - 1);
+        let precedes_event = next.is_some_and(|next| count_events(next) > count_events(attempt));
+        if is_needed || (precedes_event && attempt.time_ms >= kept_ms + WAIT_MS) {
+            clicks.push((attempt.time_ms + 1, attempt.action));
+            kept_ms = attempt.time_ms;
+        }
+    }
+    clicks
+}
+
+/// A click comes a millisecond after its moment, and must still precede the event.
+fn last_moment_before(event_ms: u32) -> u32 {
+    event_ms.saturating_sub(2)
 }
 
 /// Lists the first and the last millisecond of each period in which an actor can act. A period
@@ -102,8 +130,7 @@ fn list_ready_periods(
         if !choices.all.is_empty() {
             since_ms.get_or_insert(time_ms);
         } else if let Some(since_ms) = since_ms.take() {
-            // A click comes a millisecond after its moment, and must still precede the event.
-            periods.push((since_ms, since_ms.max(time_ms.saturating_sub(2))));
+            periods.push((since_ms, since_ms.max(last_moment_before(time_ms))));
         }
     }
     periods.extend(since_ms.map(|since_ms| (since_ms, since_ms.max(recording.end_ms()))));

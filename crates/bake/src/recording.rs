@@ -79,10 +79,18 @@ impl Recording {
         times
     }
 
-    /// Returns its clicks, followed by some more at one time.
+    /// Returns its clicks, followed by some more at one time. A story that is still being told then
+    /// is left just before.
     pub fn clicks_with(&self, time_ms: u32, actions: &[ClickAction]) -> Vec<Click> {
         let more = actions.iter().map(|&action| Click { time_ms, action });
-        self.clicks.iter().cloned().chain(more).collect()
+        let mut clicks = self.clicks.clone();
+        if let [only] = &mut clicks[..]
+            && only.time_ms > RUN_MS_MAX
+        {
+            only.time_ms = time_ms - 1;
+        }
+        clicks.extend(more);
+        clicks
     }
 
     /// Lists the timers that run at a time. Worlds have no time, so this plays the run again.

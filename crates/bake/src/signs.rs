@@ -22,7 +22,7 @@ const SIGNS_MAX: usize = 2;
 /// What the picture invites the reader to click.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Signs {
-    /// The actors with a ring, and what a click on each does.
+    /// The actors that can be clicked, and what a click on each does.
     pub offers: BTreeMap<ActorId, Offer>,
     /// The one of them to click next, if the choice matters.
     pub lead: Option<ActorId>,
@@ -30,8 +30,8 @@ pub(crate) struct Signs {
     pub optional: Vec<ActorId>,
     /// Whether somebody could act, but has no ring because the scene is guided.
     pub has_barred: bool,
-    /// Whether somebody has no ring yet, because their click would have to wait too long.
-    pub has_postponed: bool,
+    /// Those that have no ring yet, because their click would have to wait long.
+    pub postponed: Vec<ActorId>,
 }
 
 impl Signs {
@@ -119,24 +119,34 @@ impl Signs {
     }
 
     /// Leaves a ring only to the actors whose click would take effect soon. The replayer plays all
-    /// that comes before a click at the usual pace, which may take many seconds.
-    pub fn postpone_unless(&mut self, is_soon: impl Fn(&Offer) -> bool) {
-        self.has_postponed = !self.offers.values().all(&is_soon);
-        self.offers.retain(|_, offer| is_soon(offer));
-        self.optional
-            .retain(|actor| self.offers.contains_key(actor));
-        self.lead = self.lead.filter(|actor| self.offers.contains_key(actor));
+    /// that comes before a click at the usual pace, which may take many seconds. A reader who
+    /// clicks one of the others anyway has to wait, but is not refused.
+    pub fn postpone_unless(&mut self, is_soon: impl Fn(ActorId, &Offer) -> bool) {
+        for (&actor, offer) in &self.offers {
+            if !is_soon(actor, offer) {
+                self.postponed.push(actor);
+            }
+        }
+        let ringed = self.ringed();
+        self.optional.retain(|actor| ringed.contains(actor));
+        self.lead = self.lead.filter(|actor| ringed.contains(actor));
+    }
+
+    /// Returns the actors with a ring.
+    pub fn ringed(&self) -> Vec<ActorId> {
+        let able = self.offers.keys().copied();
+        able.filter(|actor| !self.postponed.contains(actor))
+            .collect()
     }
 
     /// Returns the actors with a ▶.
     pub fn signed(&self) -> Vec<ActorId> {
-        if self.offers.len() > SIGNS_MAX {
+        let mut ringed = self.ringed();
+        if ringed.len() > SIGNS_MAX {
             return Vec::from_iter(self.lead);
         }
-        let ready = self.offers.keys().copied();
-        ready
-            .filter(|actor| !self.optional.contains(actor))
-            .collect()
+        ringed.retain(|actor| !self.optional.contains(actor));
+        ringed
     }
 }
 

@@ -5,8 +5,9 @@
 //! [`TOTAL_EVENTS_MAX`] events, so a scene with very many costs no more than one that just fits.
 
 use crate::clicks::{click_for, count_matching_beats};
-use crate::moments::choose_clicks;
+use crate::moments::{choose_clicks, choose_racing_clicks};
 use crate::obstacle::{EVENTS_MAX, Obstacle, RUNS_MAX, TOTAL_EVENTS_MAX};
+use crate::races::Race;
 use crate::recording::{Recording, leave_story_at};
 use crate::signs::{Signs, end_of_beats, is_barred};
 use protocol::value::ActorId;
@@ -35,6 +36,8 @@ pub(crate) struct Node {
     pub exits: Vec<Exit>,
     /// For the story and its opening, the signs at the end of each beat.
     pub signs: Vec<Signs>,
+    /// For the story, the race during each beat.
+    pub races: Vec<Race>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -100,6 +103,7 @@ impl Node {
             recording,
             exits: Vec::new(),
             signs: Vec::new(),
+            races: Vec::new(),
         }
     }
 }
@@ -150,6 +154,7 @@ impl Explorer<'_> {
                     let leave = leave_story_at(end_of_beats(self.play, n_told));
                     let left = Recording::play(self.play, 0, vec![leave])?;
                     self.add_exits_of_beat(index, &left, n_told)?;
+                    self.add_exits_of_race(index, &recording, n_told - 1)?;
                 }
             }
             Kind::Opening | Kind::Own => self.add_exits_of_own_run(index, &recording)?,
@@ -219,21 +224,50 @@ impl Explorer<'_> {
         Ok(())
     }
 
+    /// Adds the clicks that interrupt the beat with an index.
+    fn add_exits_of_race(
+        &mut self,
+        index: usize,
+        story: &Recording,
+        beat: usize,
+    ) -> Result<(), Obstacle> {
+        let ready = self.tree.nodes[index].signs[beat].offers.keys().copied();
+        let race = Race::find(self.play, story, beat, ready)?;
+        for &actor in &race.actors {
+            let clicks = choose_racing_clicks(self.play, story, &race, actor)?;
+            self.add_exits_of_actor(index, story, actor, clicks)?;
+        }
+        self.tree.nodes[index].races.push(race);
+        Ok(())
+    }
+
     fn add_exits_of_own_run(&mut self, index: usize, run: &Recording) -> Result<(), Obstacle> {
         let last_click_ms = run.clicks.last().map_or(0, |click| click.time_ms);
         let play = self.play;
         let actors = play.cluster().actors();
         for actor in actors.filter(|actor| !is_barred(play, run, *actor)) {
-            for (time_ms, action) in choose_clicks(play, run, last_click_ms, actor)? {
-                let child =
-                    self.add_own_run(index, time_ms, run.clicks_with(time_ms, &[action]))?;
-                self.tree.nodes[index].exits.push(Exit {
-                    time_ms,
-                    actor,
-                    n_beats: 0,
-                    child: Some(child),
-                });
-            }
+            let clicks = choose_clicks(play, run, last_click_ms, actor)?;
+            self.add_exits_of_actor(index, run, actor, clicks)?;
+        }
+        Ok(())
+    }
+
+    /// Adds a run of the reader's own for each of these clicks on an actor.
+    fn add_exits_of_actor(
+        &mut self,
+        index: usize,
+        run: &Recording,
+        actor: ActorId,
+        clicks: Vec<(u32, ClickAction)>,
+    ) -> Result<(), Obstacle> {
+        for (time_ms, action) in clicks {
+            let child = self.add_own_run(index, time_ms, run.clicks_with(time_ms, &[action]))?;
+            self.tree.nodes[index].exits.push(Exit {
+                time_ms,
+                actor,
+                n_beats: 0,
+                child: Some(child),
+            });
         }
         Ok(())
     }

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fs;
 use std::time::{Duration, Instant};
-use support::browser::decks::{file_url, slide_url};
+use support::browser::decks::{build_with_settings, file_url, slide_url};
 use support::browser::engine::{Browser, TIMEOUT};
 use support::suite::quick_or_full;
 use synod::archive::Files;
@@ -288,6 +288,63 @@ pub async fn embedded_slide_offers_the_simulator(browser: &mut Browser) {
     click_actor(browser, "client 1").await;
     let is_gone = "!document.querySelector('.under .simulate')";
     browser.wait_for(is_gone).await;
+}
+
+const DESK: &str = "role client outside
+    asked = no or yes  \"asked\"
+    action ask by hand
+        when asked = no
+        asked = yes
+        send request() to servers
+role server
+    served = 0  \"served\"
+    on request() from client
+        served = served + 1
+";
+
+pub async fn second_client_races_the_demo(browser: &mut Browser) {
+    let slides =
+        "state\ttitle\tsubtitle\tscene\n0\tCover\t\t\n1\tRace\tClick both clients.\trace\n";
+    let scenes = "[scene.race]
+        protocol = 'desk'
+        cast = { client = 2, server = 1 }
+        drive = 'auto'
+        demo = ['client 1', 'client 2']";
+    let values = "[...document.querySelectorAll('main > .stage [data-register]')]
+      .map((it) => it.dataset.value).join()";
+
+    for bakes in [true, false] {
+        let (name, settings) = (format!("race-{bakes}"), format!("bake = {bakes}"));
+        let deck = build_with_settings(&name, &settings, slides, scenes, &[("desk", DESK)], &[]);
+        open_slide_in(browser, &deck, 1, "").await;
+        browser.stop_clock().await;
+        let is_baked = browser.eval("!!document.querySelector('#film')").await;
+        assert_eq!(is_baked, bakes);
+
+        click_actor(browser, "client 1").await;
+        browser.advance_clock(500).await;
+        click_actor(browser, "client 2").await;
+        browser
+            .play_until(&format!("{values} !== 'yes,no,0'"))
+            .await;
+        assert_eq!(browser.eval(values).await, "yes,yes,0", "{name}");
+    }
+}
+
+pub async fn click_before_its_ring_waits(browser: &mut Browser) {
+    open_baked(browser, 6, "").await;
+    browser.stop_clock().await;
+    browser.click("[rel=next]").await;
+    let primary = actor_element_script("primary 1");
+    let has_ring = format!("{primary}.matches('.ready')");
+    assert_eq!(browser.eval(&has_ring).await, false);
+
+    click_actor(browser, "primary 1").await;
+    let is_pressed = format!("{primary}.matches('.ready.pressed')");
+    assert_eq!(browser.eval(&is_pressed).await, true);
+    browser.play_until(&format!("!{is_pressed}")).await;
+    let beat = "document.querySelector('main').dataset.beat";
+    assert_ne!(browser.eval(beat).await, "1");
 }
 
 /// Turns scenarios of the simulator into scenarios of the replayer.

@@ -18,6 +18,8 @@ in_engine! { chromium, CHROMIUM:
     baked::baked_stories_equal_the_simulated_ones,
     baked::baked_runs_end_as_in_the_simulator,
     baked::click_branches_at_the_next_baked_moment,
+    baked::second_client_races_the_demo,
+    baked::click_before_its_ring_waits,
     baked::rest_is_one_click_away,
     baked::other_runs_are_forwarded,
     baked::embedded_slide_offers_the_simulator,

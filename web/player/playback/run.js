@@ -138,17 +138,22 @@ export class Run {
    */
   make(...moves) {
     if (this.isWon()) return false;
+    const [{ what }] = moves;
 
     // A quick click must not skip the question, so it only completes the step that asks.
     const { ask, stories } = this.#scene;
     const isAsking = ask && this.isMoving && this.beat() === ask && this.told() === stories[0];
-    if (isAsking && isAction(moves[0].what)) {
+    if (isAsking && isAction(what)) {
       this.navigation.toBeat(ask);
       return true;
     }
 
     const preview = this.preview();
     if (preview) return this.#branchOff(preview, preview.now, moves);
+
+    const raceTime = moves.length === 1 && isAction(what) &&
+      this.#source.findRaceTime(this, actorOf(this.#scene, moves[0]));
+    if (raceTime) return this.#branchOff(this.#recording, raceTime, moves);
 
     const nBeats = this.#staysPaused(moves) ? 0 : this.#countMatchingBeats(this.beat(), moves);
     if (nBeats === 1) return this.navigation.next();
@@ -157,30 +162,31 @@ export class Run {
       this.navigation.playBeats(nBeats);
       return true;
     }
-    return this.#branchOff(this.#recording, this.now, moves);
+
+    // An action waits for the end of the beat that is playing, whereas a fault happens at once.
+    const beatEnd = isAction(what) && this.#playhead.endOfPlayingBeat();
+    return this.#branchOff(this.#recording, beatEnd || this.now, moves);
   }
 
   /**
    * Plays a run that continues with these moves. Returns false if none of them has an effect.
    * @param {PlayedRun} from the current recording, or the preview
-   * @param {number} shownTime the moment of it that the picture shows
+   * @param {number} time the last moment of it that stays
    * @param {Move[]} moves
    */
-  #branchOff(from, shownTime, moves) {
-    // An action waits for the end of the beat that is playing, whereas a fault happens at once.
-    const beatEnd = isAction(moves[0].what) ? this.#playhead.endOfPlayingBeat() : undefined;
-    const plan = this.#source.planBranch(from, beatEnd || Math.floor(shownTime), moves);
+  #branchOff(from, time, moves) {
+    const plan = this.#source.planBranch(from, Math.floor(time), moves);
     if (!plan) return false;
 
-    this.#commitBranch(plan, { staysPaused: this.#staysPaused(moves) });
+    this.#commitBranch(plan, this.#staysPaused(moves));
     return true;
   }
 
   /**
    * Replaces the run with a planned one, and shows it from its new clicks on.
-   * @type {(plan: BranchPlan, options: { staysPaused: boolean }) => void}
+   * @type {(plan: BranchPlan, staysPaused: boolean) => void}
    */
-  #commitBranch({ seed, clicks, clickTime, dropsClicks, past }, { staysPaused }) {
+  #commitBranch({ seed, clicks, clickTime, dropsClicks, past }, staysPaused) {
     // A reader who has gone back, and then clicks, may want to return to what came later.
     const hasGoneBack = dropsClicks || (!this.isMoving && !this.isOver() && !staysPaused);
     if (hasGoneBack) this.#branches.save(this.#recording, { isReplaced: true });

@@ -46,6 +46,8 @@
  *   means
  * @property {(story: Story, run: PlayedRun, beat: number, moves: Move[]) => number}
  *   countMatchingBeats the number of beats after this one that do just what the moves would do
+ * @property {(run: Run, actor: Actor) => number | undefined} findRaceTime the time at which a click
+ *   on an actor leaves the story, if it does not wait for the end of the current beat
  * @property {(run: PlayedRun & { kind?: Phase }, time: number, moves: Move[])
  *   => BranchPlan | undefined} planBranch the run that goes on with these moves, unless none of
  *   them has an effect

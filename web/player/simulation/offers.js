@@ -1,7 +1,7 @@
 /**
  * Finds out what a reader can do at a moment.
  *
- * @import { Act, Actor, Choice, Item, Moment, Scene } from "../types.js"
+ * @import { Act, Actor, Choice, Happening, Item, Moment, Scene } from "../types.js"
  *
  * @typedef {"handle" | Choice} Activity handling a waiting message, or an action
  */
@@ -21,6 +21,10 @@ export const isGame = ({ drive, dare, homework }) => drive === "network" || !!(d
 /** @type {(me: Actor, activity: Activity | undefined) => boolean} */
 export const isTimer = (me, activity) =>
   typeof activity === "object" && isTimed(me.rules[activity.rule].trigger);
+
+/** Whether an event is an action that only a click causes. @param {Happening} event */
+export const isClicked = ({ what, me, rule = -1 }) =>
+  what === "do" && isByHand(me.rules[rule].trigger);
 
 /** @type {(one: Activity | undefined, other: Activity | undefined) => boolean} */
 export const isSameActivity = (one, other) =>

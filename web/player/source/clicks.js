@@ -95,7 +95,11 @@ export function countMatchingBeats(scene, story, run, beat, moves) {
   const now = endOf(story, beat);
   run.played.advance(endOf(story, nBeats));
   // A click must not have to wait for a remark.
-  if (!eventsOf(story, run.played, beat + 1).length) return 0;
+  const next = eventsOf(story, run.played, beat + 1);
+  if (!next.length) return 0;
+  // Where the time of a click matters, it must not wait for a sentence about others either.
+  const actsNext = next.some(({ what, me }) => what === "do" && me.id === moves[0].actor);
+  if (scene.drive === "auto" && beat && isAction(moves[0].what) && !actsNext) return 0;
 
   // Only a trial that comes to rest, and in which every move has an effect, can be compared.
   const alone = playRun(scene, 0, addMoves(scene, run, now, moves), now);

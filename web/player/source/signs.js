@@ -31,6 +31,7 @@ import { enabled } from "../simulation/world.js";
 import { extendRun, leadsOn } from "./circles.js";
 import { moveFor } from "./clicks.js";
 import { conclusionAt } from "./conclusion.js";
+import { findRaceTime } from "./races.js";
 
 /** A run that needs more clicks than this to reach its end counts as endless. */
 const CLICKS_TO_END_MAX = 40;
@@ -83,7 +84,8 @@ function findSigns(scene, run, soon) {
   if (run.navigation.runBeforeStory()) return { acts, signed: [], optional: scene.actors };
 
   const optional = ready.filter((me) => me !== next && onlyAsksAgain(scene, moment, me));
-  if (next && storyMove && ready.includes(next)) {
+  // A click that races the beat leaves the story, so it gets no ▶.
+  if (next && storyMove && ready.includes(next) && !findRaceTime(scene, run, next)) {
     // Within the story, a click on the lead goes on without opening a menu. At the opening it does
     // open one, because the caption may ask the reader to choose from it.
     const [firstAct] = acts[next.id];

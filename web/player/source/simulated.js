@@ -5,8 +5,9 @@
  * modules do one of two jobs:
  *
  * - They look ahead, by trying clicks on a copy of the run. clicks.js compares a click with the
- *   story, and branch_plan.js turns it into a new run. signs.js chooses the actors to click next.
- *   circles.js notices when clicks lead nowhere new, and repairs.js when a restart would help.
+ *   story, races.js lets it interrupt that, and branch_plan.js turns it into a new run. signs.js
+ *   chooses the actors to click next. circles.js notices when clicks lead nowhere new, and
+ *   repairs.js when a restart would help.
  * - They narrate. milestones.js finds the events that matter, commentary.js fills the gaps between
  *   them, ending.js says what has come of it all, and step_plan.js groups these sentences into
  *   steps. narrator.js then picks the one sentence for the reader's place.
@@ -25,6 +26,7 @@ import { planBranch } from "./branch_plan.js";
 import { countMatchingBeats, moveFor } from "./clicks.js";
 import { latestEvent, narrate, narrateBeat } from "./narrator.js";
 import { paceAt } from "./pace_limit.js";
+import { findRaceTime } from "./races.js";
 import { findAwaitedClick, offersAt } from "./signs.js";
 import { planSteps } from "./step_plan.js";
 
@@ -47,6 +49,7 @@ export function simulatedSource(scene) {
     obviousMove: (moment, actor) => moveFor(scene, momentOfClick(scene, moment, actor), actor),
     countMatchingBeats: (story, run, beat, moves) =>
       countMatchingBeats(scene, story, run, beat, moves),
+    findRaceTime: (run, actor) => findRaceTime(scene, run, actor),
     planBranch: (run, time, moves) => planBranch(scene, run, time, moves),
     findAwaitedClick: (run) => findAwaitedClick(scene, run),
     listOpeningActions: () => scene.actors.flatMap((actor) =>

@@ -163,7 +163,7 @@ impl Camera<'_> {
         // A click may wait for a message, if its arrival is the very next thing that happens.
         let n_past = node.recording.n_events_at(time_ms);
         if let Some(next) = node.recording.events().get(n_past) {
-            signs.postpone_unless(|offer| offer.ready_ms <= next.time_ms);
+            signs.postpone_unless(|_, offer| offer.ready_ms <= next.time_ms);
         }
         signs
     }
@@ -292,8 +292,7 @@ impl Camera<'_> {
             sentence: Some(self.lines.add_sentence(&sentence.text, world)),
             note: sentence.note.clone().or(hint),
             is_ending,
-            follows_caption: !is_ending
-                && (!has_ending || !signs.offers.is_empty() || signs.has_postponed),
+            follows_caption: !is_ending && (!has_ending || !signs.offers.is_empty()),
             events: Vec::from_iter(subject),
             rule,
         }

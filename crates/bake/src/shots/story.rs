@@ -177,9 +177,14 @@ impl Camera<'_> {
         settled_ms: u32,
     ) -> View {
         let is_settled = time_ms >= settled_ms;
-        // A click takes effect at the end of the beat.
+        // A click takes effect at the end of the beat, unless it races. Then it leaves the story,
+        // so it gets no ▶.
+        let racing = beat.node.races[beat.index].actors_at(time_ms);
         let mut signs = beat.node.signs[beat.index].clone();
-        signs.postpone_unless(|_| settled_ms <= time_ms + TRAVEL_MS);
+        signs.postpone_unless(|actor, _| {
+            racing.contains(&actor) || settled_ms <= time_ms + TRAVEL_MS
+        });
+        signs.lead = signs.lead.filter(|lead| !racing.contains(lead));
 
         let play = self.play;
         let recording = &beat.node.recording;

@@ -26,7 +26,7 @@ pub(super) struct Views<'a> {
     storyboard: &'a Storyboard<'a>,
     play: &'a Play,
     views: Pool<View>,
-    notices: Pool<Vec<String>>,
+    notices: Pool<Vec<Option<String>>>,
     poses: Vec<Pose>,
     pose_indices: Pool<PoseKey>,
     /// The frames of the reader's runs.
@@ -73,7 +73,7 @@ struct PoseKey {
 /// The views of a film, and what they refer to.
 pub(super) struct FinishedViews {
     pub views: Vec<View>,
-    pub notices: Vec<Vec<String>>,
+    pub notices: Vec<Vec<Option<String>>>,
     frames: Vec<FrameChoice>,
     /// The position of the first frame of the reader's runs among those that were placed.
     first_own: usize,
@@ -149,7 +149,7 @@ impl<'a> Views<'a> {
             check: compute_check(play, world),
             n_flying: world.flying.len(),
             signs: ViewSigns {
-                ready: signs.offers.keys().map(|actor| actor.0).collect(),
+                ready: signs.ringed().iter().map(|actor| actor.0).collect(),
                 optional: signs.optional.iter().map(|actor| actor.0).collect(),
                 lead: signs.lead.map(|actor| actor.0),
                 notices: self.notices.add(list_notices(play, snapshot, world, signs)),
@@ -265,14 +265,16 @@ fn find_highlights(play: &Play, moment: &ViewMoment<'_>, id: ActorId) -> Highlig
     Highlights { fresh, blamed }
 }
 
-/// Returns for each actor why a click on it does nothing, and whom to click instead.
-fn list_notices(play: &Play, picture: &Picture, world: &World, signs: &Signs) -> Vec<String> {
+/// Returns for each actor that cannot be clicked why that is so, and whom to click instead.
+fn list_notices(
+    play: &Play,
+    picture: &Picture,
+    world: &World,
+    signs: &Signs,
+) -> Vec<Option<String>> {
     let words = play.words();
     let invitation = invite(play, picture, signs);
     let notice = |actor: ActorId| {
-        if signs.offers.contains_key(&actor) {
-            return String::new();
-        }
         if play.controls().is_guided && invitation.is_empty() {
             return words.text("no_more_clicks").to_string();
         }
@@ -289,7 +291,10 @@ fn list_notices(play: &Play, picture: &Picture, world: &World, signs: &Signs) ->
             .trim()
             .to_string()
     };
-    play.cluster().actors().map(notice).collect()
+    let actors = play.cluster().actors();
+    actors
+        .map(|actor| (!signs.offers.contains_key(&actor)).then(|| notice(actor)))
+        .collect()
 }
 
 /// Returns a sentence that says whom to click, or an empty one.
