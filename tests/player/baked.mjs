@@ -63,6 +63,7 @@ function compareRun(scene, { film, sentences }, baked) {
   if (scene.guided) assert.equal(baked.awaits, run.awaitedActor(), "both offer the same click");
   else assert.ok(line.isEnding || view.signs.ready.includes(baked.awaits), "it leads on");
   if (line.isEnding) assert.equal(sentences[line.sentence], run.sentence().words);
+  if (line.isEnding) assert.deepEqual(new Set(view.focus.look), new Set(run.sentence().look));
 }
 
 /** Whoever has a ring can be clicked, and the reader's run always has a sentence. */

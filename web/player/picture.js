@@ -103,7 +103,8 @@ export class Picture {
     const common = { isPreview, isSummedUp: line.kind === "summary", offers: () => run.offers() };
     if (!run.isOwn()) return common;
     const milestone = knower ? undefined : line.event;
-    return { ...common, milestone, progress: run.hasEnded() ? "ended" : "running" };
+    const progress = run.hasEnded() ? "ended" : "running";
+    return { ...common, milestone, look: line.look, progress };
   }
 
   /** The reader's place in the run, or that of the preview. @type {(state: PageState) => Shot} */

@@ -19,8 +19,9 @@ const way = (rel) => find(`nav a[rel=${rel}]`);
 
 /**
  * Moves within a slide, which come before moving to another one. Each function goes one beat
- * further or back, and returns whether there was one. The player replaces them.
- * @type {Record<string, () => boolean>}
+ * further or back, and returns whether there was one. The player replaces them. They get the click
+ * on the link, if there was one.
+ * @type {Record<string, (click?: MouseEvent) => boolean>}
  */
 export const WITHIN = { next: () => false, prev: () => false };
 
@@ -125,7 +126,7 @@ export function watchWays() {
   for (const rel of /** @type {const} */ (["next", "prev"])) {
     way(rel)?.addEventListener("click", (event) => {
       const order = rel === "next" ? [WITHIN, SUMMARY] : [SUMMARY, WITHIN];
-      if (order.some((part) => part[rel]())) event.preventDefault();
+      if (order.some((part) => part[rel](event))) event.preventDefault();
       else if (!way(rel)?.href) refuse(rel);
     });
   }

@@ -55,6 +55,8 @@ pub(crate) struct Sentence {
     pub event: Option<usize>,
     /// Why the run does not go on.
     pub note: Option<String>,
+    /// The actors that stand out, if it is an ending.
+    pub look: Vec<ActorId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -289,10 +291,14 @@ impl Narrator<'_> {
         let time_ms = recording.end_ms() + 1;
         let limit = describe_reached_limit(play, recording.seed, &recording.timeline);
         if let Some(conclusion) = conclusion {
+            let mut ending = Sentence::new(time_ms, SentenceKind::Ending, &conclusion.text);
             // That the losers have run out of tries would only cast doubt on a success.
-            let note = limit.filter(|_| !conclusion.text.starts_with('✓'));
-            let ending = Sentence::new(time_ms, SentenceKind::Ending, &conclusion.text);
-            return Some(Sentence { note, ..ending });
+            if conclusion.text.starts_with('✓') {
+                ending.look = self.list_result_holders();
+            } else {
+                ending.note = limit;
+            }
+            return Some(ending);
         }
 
         let reason = limit.unwrap_or_else(|| play.words().text("nothing_more_happens").into());
@@ -304,12 +310,34 @@ impl Narrator<'_> {
         })
     }
 
+    /// Lists the actors that show the result of a run: the running ones of the role that has the
+    /// protocol's `outcome`, and the clients that have a reply. Without the former, it lists none.
+    fn list_result_holders(self) -> Vec<ActorId> {
+        let (play, world) = (self.play, &self.recording.timeline.world);
+        let role = play.program().outcome.map(|(role, _)| role);
+        let holds_outcome = |actor: &ActorId| {
+            Some(play.cluster().role_of(*actor)) == role
+                && world.actors[*actor].alive
+                && !self.picture.hides_role(play.roster().actor(*actor).role)
+        };
+
+        let mut holders: Vec<ActorId> = play.cluster().actors().filter(holds_outcome).collect();
+        if !holders.is_empty() {
+            let replies = (0..self.events.len()).filter(|event| self.is_reply(*event));
+            holders.extend(replies.map(|event| self.actor_of(event)));
+        }
+        holders
+    }
+
     /// Returns a reply or a success that is still true, or else the last change. Only the first two
     /// keep their sign, because any other may be beside the point. A later refusal or loss takes
     /// the place of any of these but a reply.
     fn find_last_true_sentence(self, all: &[News]) -> Sentence {
+        // What an actor does at one moment has one sentence, which only later moments outdate.
+        let all = self.keep_main_news(all);
         let is_still_true = |news: &&News| {
-            (news.event + 1..self.events.len()).all(|later| !self.outdates(later, news.event))
+            let mut later = self.recording.n_events_at(news.time_ms)..self.events.len();
+            later.all(|later| !self.outdates(later, news.event))
         };
         let mut still_true = all.iter().filter(is_still_true);
         let is_outcome = |news: &&News| self.is_reply(news.event) || news.text.starts_with('✓');
@@ -378,6 +406,7 @@ impl Sentence {
             text: text.to_string(),
             event: None,
             note: None,
+            look: Vec::new(),
         }
     }
 

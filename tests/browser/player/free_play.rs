@@ -193,6 +193,35 @@ pub async fn double_click_is_one_crash(browser: &mut Browser) {
     }
 }
 
+pub async fn late_click_on_skip_keeps_the_result(browser: &mut Browser) {
+    let has_ended = "document.querySelector('.under').matches('.ended:not(.told)')";
+    for is_double_click in [true, false] {
+        open(browser, 23).await;
+        click_each(browser, &["client 1"], 500).await;
+        if is_double_click {
+            browser.click("[rel=next]").await;
+        } else {
+            browser.play_until(has_ended).await;
+        }
+        browser.click("[rel=next]").await;
+        assert_eq!(browser.eval(has_ended).await, true);
+
+        browser.advance_clock(1_000).await;
+        browser.click("[rel=next]").await;
+        assert_eq!(browser.eval(has_ended).await, false);
+    }
+}
+
+pub async fn result_leads_at_the_end(browser: &mut Browser) {
+    open(browser, 23).await;
+    click_each(browser, &["client 1", "client 2", "learner 2"], 300).await;
+    browser.click("[rel=next]").await;
+
+    let leaders = "[...document.querySelectorAll('main > .stage [data-actor]:not(.recedes)')]
+      .map((it) => it.dataset.actor).join()";
+    assert_eq!(browser.eval(leaders).await, "client 1,learner 1,learner 3");
+}
+
 /// A clicker has no key for closing a menu.
 pub async fn clicker_closes_the_menu_of_a_stray_click(browser: &mut Browser) {
     let raft = lesson_output_dir("raft", browser.needs_error_listener());

@@ -56,6 +56,8 @@ in_engine! { chromium, CHROMIUM:
     free_play::own_run_has_controls_and_outlasts_a_turn,
     free_play::clicker_closes_the_menu_of_a_stray_click,
     free_play::double_click_is_one_crash,
+    free_play::late_click_on_skip_keeps_the_result,
+    free_play::result_leads_at_the_end,
     free_play::waiting_slide_is_calm,
     free_play::reset_takes_the_next_seed,
     free_play::walkthrough_and_demos_wait_for_clicks,

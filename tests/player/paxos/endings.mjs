@@ -83,6 +83,21 @@ function checkAskingAgain(scene, run, number, isTwice) {
   assert.ok(running.length && running.every((me) => read(world, me, "request")), "nobody learns");
 }
 
+/** A success points out the running learners and the served client, and is true of them. */
+function checkResult(scene, run) {
+  const { words, look = [] } = run.sentence();
+  const { world } = run.shownMoment();
+  const learners = ofRole(scene, "learner").filter(({ id }) => world.actors[id].alive);
+  const served = ofRole(scene, "client").filter((me) => read(world, me, "answer"));
+  const leaders = words.startsWith("✓") && learners.length ? [...learners, ...served] : [];
+  assert.deepEqual(look, leaders.map(({ id }) => id), words);
+  if (!/is served/.test(words)) return;
+
+  assert.equal(served.length, 1, words);
+  const answer = read(world, served[0], "answer");
+  assert.ok(learners.every((me) => read(world, me, "request") === answer), words);
+}
+
 /** Returns the ending, if the run has one. */
 function checkRest(scene, run) {
   if (!run.hasEnded()) {
@@ -97,12 +112,7 @@ function checkRest(scene, run) {
   const truth = workOut(scene, run.shownMoment());
   checkClaims(words, truth);
   if (truth.learnt && truth.countUp("acceptor") < MAJORITY) assert.match(words, /cast|catches up/);
-  if (/Several proposers won/.test(words)) {
-    const { world } = run.shownMoment();
-    const winners = ofRole(scene, "proposer").filter((me) => read(world, me, "votes").length > 1);
-    const requests = winners.map((me) => read(world, me, "request"));
-    assert.ok(winners.length > 1 && requests.every((it) => it === truth.learnt), words);
-  }
+  checkResult(scene, run);
   if (!truth.isPossible) assert.match(words, /Nothing is elected, because/);
   if (scene.drive === "auto" && !truth.learnt) assert.match(note, /click/i, words);
   checkHint(note, truth);

@@ -88,5 +88,23 @@ for (const role of ["proposer", "learner"]) {
   click("client 1", "client 2");
   const told = run.steps.map(({ sentences }) => sentences[0].words).join("\n");
   assert.match(told, /Learner \d processes.*Client \d gets a response[^\n]*\n(⇐[^\n]*\n)*[^\n]*other proposers/s);
-  assert.match(run.sentence().words, /Several proposers won with it, because they adopt/);
+  const { words, look } = run.sentence();
+  const [, winner] = /^✓ Request (\d) is elected: .* client \1 is served\. Request \d needs/i.exec(words);
+  assert.deepEqual(look, [8, 9, 10, winner - 1]);
+}
+
+// A request that is sent after the verdict arrives before the verdict returns, also if the reader
+// crashes somebody meanwhile.
+for (const [client, crashed] of [[0], [1], [0, 8]]) {
+  const { run, click } = open("23.html", true);
+  click("acceptor 1", "acceptor 2", "client 2");
+  const verdict = run.sentence().words;
+  assert.match(verdict, /Nothing is elected/);
+  assert.equal(run.sentence().look, undefined);
+
+  run.click({ what: "act", actor: client });
+  if (crashed) run.click({ what: "kill", actor: crashed });
+  finish(run);
+  assert.equal(run.sentence().words, verdict);
+  assert.deepEqual([...run.shownMoment().flying].filter(({ from }) => from.outside), []);
 }

@@ -25,6 +25,7 @@
  * @property {boolean} [isSummedUp] whether the run is past its outcome, and plays quickly
  * @property {"running" | "ended"} [progress] how far the run is, if it is the reader's own
  * @property {Happening} [milestone] the event that the sentence of such a run is about
+ * @property {number[]} [look] the ids of the actors that its ending is about
  * @property {() => Signs} [offers] what a click can do to each actor, and the actor to click next
  *
  * @typedef {Shot & { moment: AnnotatedMoment, recent: Happening[], moves: boolean }} View a shot,
@@ -211,7 +212,9 @@ export class Stage {
       for (const element of elements) this.#offerInFrame(element, moment);
       hideWiresUnderArrows(this.#svg);
     });
-    const own = shot.progress && { told: shot.milestone, hasEnded: shot.progress === "ended" };
+    // An outline would compete with the actors that an ending points out.
+    const own = shot.progress &&
+      { told: shot.milestone, hasEnded: shot.progress === "ended" && !shot.look };
     const isCounted = shot.progress || this.#queues;
     this.#drawOutlines?.(frame ? undefined : moment, layout, knower, own);
     this.#drawTallies?.(isCounted ? moment.world : undefined, layout);
@@ -363,7 +366,8 @@ export class Stage {
     } else {
       // In the reader's own run, values change all the time, so their rows would flicker.
       const changed = this.#figures.flatMap((it, id) => (beat && it.hasFreshValue ? id : []));
-      const focus = { look: beat?.look ?? [], changed, others };
+      // An ending is about the whole run, so its last messages involve nobody.
+      const focus = { look: (beat ?? view).look ?? [], changed, others: view.look ? [] : others };
       emphasize(this.#svg, this.#elements(), focus, beat && subject?.me.id);
     }
 

@@ -15,6 +15,7 @@
  *   | "ending"} kind An `event` is told between milestones. A `status` is the protocol's own
  *   description of the state, and a `summary` covers all that follows the outcome.
  * @property {string} [note] why the run does not go on, or what a new sign in the picture means
+ * @property {number[]} [look] the ids of the actors that stand out, if it is an ending
  *
  * @typedef {object} Step
  * @property {number} start the time from which it is the current step

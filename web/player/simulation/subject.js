@@ -8,17 +8,17 @@
 import { same } from "./evaluate.js";
 import { saysFailure } from "./sign.js";
 
-/** @type {(event: Happening, register: number) => boolean} */
-const changes = ({ me, before, world }, register) =>
-  !same(before.actors[me.id].registers[register], world.actors[me.id].registers[register]);
-
 /** The indexes of the registers that an event changes. @param {Happening} event */
-export const changedRegisters = (event) =>
-  [...event.me.registers.keys()].filter((register) => changes(event, register));
+export const changedRegisters = ({ me, before, world }) =>
+  [...me.registers.keys()].filter((at) =>
+    !same(before.actors[me.id].registers[at], world.actors[me.id].registers[at]));
+
+/** Whether an event changes a register that the picture shows. @param {Happening} event */
+export const isVisible = (event) =>
+  changedRegisters(event).some((at) => event.me.registers[at].shown);
 
 /** @param {Happening} event */
-export const hasVisibleEffect = (event) =>
-  event.sent.length > 0 || event.me.registers.some(({ shown }, at) => shown && changes(event, at));
+export const hasVisibleEffect = (event) => event.sent.length > 0 || isVisible(event);
 
 /** Whether its `until` names an event. @type {(beat: Beat, event: Happening) => boolean} */
 const isNamed = (beat, { me, envelope, rule = -1 }) => beat.until.some((until) => {
@@ -59,8 +59,7 @@ export function isRefusal(scene, event) {
 
 /** Whether a message has neither changed its receiver nor got a reply. @param {Happening} event */
 export const hasNoEffect = (event) =>
-  !!event.envelope && !event.sent.length && !event.resets.length
-    && !event.me.registers.some((_, at) => changes(event, at));
+  !!event.envelope && !event.sent.length && !event.resets.length && !changedRegisters(event).length;
 
 /** Whether a beat points out a message that has no effect. @type {typeof isNamed} */
 export const isPointedlyIgnored = (beat, event) =>

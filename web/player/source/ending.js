@@ -4,7 +4,7 @@
  * @import { Happening, Moment, Scene, Timeline } from "../types.js"
  * @import { PlayedRun } from "../playback/source.js"
  *
- * @typedef {{ words: string, event?: Happening, note?: string }} LastWords
+ * @typedef {{ words: string, event?: Happening, note?: string, look?: number[] }} LastWords
  */
 import { fill, word } from "../../shared/words.js";
 import { attempt, joined, spoken } from "../simulation/evaluate.js";
@@ -52,14 +52,33 @@ export function endingOf(scene, run, clickedAt, time, hint) {
 
   if (conclusion) {
     const { words } = conclusion;
+    if (!saysSuccess(words)) return { words, note };
     // That the losers have run out of tries would only cast doubt on a success.
-    return limit && saysSuccess(words) ? { words } : { words, note };
+    if (limit) note = undefined;
+    return { words, note, look: listResultHolders(scene, played, time) };
   }
   const last = lastTrueSentence(scene, played, clickedAt, time);
   const down = hint ? "" : sayWhoIsDown(scene, moment, last.event);
   note ??= askForDecisiveRepair(scene, run, time);
   const notes = [down, note ?? word("nothing_more_happens")];
   return { ...last, note: notes.join(" ").trim() };
+}
+
+/**
+ * The ids of the actors that show the result of a run: the running ones of the role that has the
+ * protocol's `outcome`, and the clients that have a reply. Without the former, there are none.
+ * @type {(scene: Scene, played: Timeline, time: number) => number[] | undefined}
+ */
+function listResultHolders(scene, played, time) {
+  const { world, past } = played.at(time);
+  const holders = scene.actors.filter(({ id, role }) =>
+    role === scene.program.outcome?.role && world.actors[id].alive && !scene.hidden.includes(role));
+  if (!holders.length) return undefined;
+
+  for (const { isReply, event } of weighEvents(scene, played, past)) {
+    if (isReply) holders.push(event.me);
+  }
+  return holders.map(({ id }) => id);
 }
 
 /**

@@ -18,7 +18,7 @@
  */
 import { saysSuccess } from "../simulation/sign.js";
 import { describeIdleArrival, sentenceOf } from "../simulation/story.js";
-import { changedRegisters } from "../simulation/subject.js";
+import { changedRegisters, isVisible } from "../simulation/subject.js";
 import { judgementsAt } from "../simulation/verdict.js";
 import { SIGNS } from "./narrator_constants.js";
 
@@ -45,9 +45,6 @@ const signOf = (words) => SIGNS.find((sign) => words.startsWith(sign));
  * @param {Milestone} milestone
  */
 export const isAdoption = ({ words, weight }) => weight > WEIGHT.none && signOf(words) === "⇐";
-
-/** @param {Happening} event */
-const isVisible = (event) => changedRegisters(event).some((it) => event.me.registers[it].shown);
 
 /**
  * Whether a message has been handled or refused, and has changed neither a register nor a timer.

@@ -32,6 +32,7 @@
  * @property {number} [quotes] the beat whose sentence stands for `{sentence}` in the words
  * @property {string} [note] a remark about the player, or why the run does not go on
  * @property {Happening} [event] the event that the words are about
+ * @property {number[]} [look] the ids of the actors that an ending is about
  *
  * @typedef {object} Request what the reader is asked to do
  * @property {boolean} followsCaption whether the caption's instruction still applies

@@ -9,7 +9,7 @@ import { WORK_MAX } from "../playback/source.js";
 import { attempt, spoken } from "../simulation/evaluate.js";
 import { offered } from "../simulation/faults.js";
 import { actorOf } from "../simulation/moves.js";
-import { onlyAsksAgain } from "../simulation/offers.js";
+import { isClicked, onlyAsksAgain } from "../simulation/offers.js";
 import { saysSuccess } from "../simulation/sign.js";
 import { playRun } from "../simulation/timeline.js";
 import { enabled } from "../simulation/world.js";
@@ -138,6 +138,7 @@ function findBeyondLimits(scene, events, margin) {
  * The time at which a run waits for a repair, if it fails only because actors are down. It would
  * otherwise use up its tries, and then stay dead even after they are back. So it stops before the
  * first step that a limit of one less would not allow, unless the reader has `passed` that.
+ * What the reader has sent arrives first, even if that costs a try: it must not hang in the air.
  * @type {(scene: Scene, run: PlayedRun, clickedAt: number, passed: number)
  *   => { at: number, hint: string } | undefined}
  */
@@ -146,13 +147,16 @@ export function findStall(scene, run, clickedAt, passed) {
   if (!played.limit || scene.drive !== "auto" || hasTickAfter(played, clickedAt)) return undefined;
   if (!listRepairs(scene, played, Infinity).length) return undefined;
 
-  const later = played.events.filter(({ at }) => at > Math.max(clickedAt, passed));
+  const sent = played.events.filter(isClicked).flatMap((event) => event.sent);
+  const arrival = played.events.findLast(({ envelope }) => envelope && sent.includes(envelope));
+  const earliest = Math.max(clickedAt, arrival?.at ?? 0);
+  const later = played.events.filter(({ at }) => at > Math.max(earliest, passed));
   // Where actors take turns with the numbers, as with ballots, one try uses up several.
   const lastTry = findBeyondLimits(scene, later, 1) ??
     findBeyondLimits(scene, later, Math.max(...scene.cast));
   if (!lastTry) return undefined;
 
-  const at = Math.max(clickedAt, lastTry.at - STALL_MARGIN_MS);
+  const at = Math.max(earliest, lastTry.at - STALL_MARGIN_MS);
   const hint = !wouldSucceed(scene, run, at, []) && askForRepairs(scene, run, at);
   return hint ? { at, hint } : undefined;
 }

@@ -22,6 +22,12 @@ import { tellTalk } from "../../reader/talk.js";
 import { word } from "../../shared/words.js";
 import { findForward } from "./forward.js";
 
+/**
+ * For how long after an ending a click is still meant for *Skip to the end*, in milliseconds. That
+ * covers a double click, and the time that it takes to notice the new label.
+ */
+const LATE_CLICK_MS = 800;
+
 export class ForwardButton {
   #run;
   #guide;
@@ -32,6 +38,8 @@ export class ForwardButton {
   #isCover = !!find("body.cover");
   /** In a deck that has turned stories off, only a click on the picture begins a run. */
   #mayBegin = !this.#isCover && !find(".under[data-keeps]");
+  /** When the button has ceased to offer *Skip to the end*. While it does, that is `Infinity`. */
+  #skipEndedAt = -Infinity;
 
   /** @param {PageRun} run @param {Guide} guide */
   constructor(run, guide) {
@@ -40,17 +48,29 @@ export class ForwardButton {
 
     // A stray click may have opened a menu, and a clicker has no other keys.
     WITHIN.prev = () => guide.closeMenu?.() || run.navigation.back();
-    WITHIN.next = () => this.#press();
+    WITHIN.next = (click) => this.#isLateSkip(click) || this.#press();
   }
 
   /** @param {Waiting} waiting */
   draw({ hasBegun, awaitsClick, isUnsolved }) {
     const label = this.#label();
+    const skips = label === word("skip_to_end");
+    this.#skipEndedAt = skips ? Infinity : Math.min(this.#skipEndedAt, performance.now());
 
     this.#tellPresenter(isUnsolved ? word("show_me") : label);
     markWay("next", isUnsolved || !!label, label);
     markWaiting(isUnsolved || this.#waitsForReader(awaitsClick));
     markWay("prev", hasBegun || !!this.#run.navigation.runBeforeStory());
+  }
+
+  /**
+   * Whether a pointer has aimed at *Skip to the end*, and the run has ended meanwhile. Its click
+   * must not lead away from the result. Keys aim at no label, so they always lead on.
+   * @param {MouseEvent} [click]
+   */
+  #isLateSkip(click) {
+    return !!click?.detail && this.#run.hasEnded() &&
+      performance.now() - this.#skipEndedAt < LATE_CLICK_MS;
   }
 
   /** Returns false if the slide has nothing more to show, and should be turned. */

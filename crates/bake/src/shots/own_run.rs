@@ -191,9 +191,16 @@ impl Camera<'_> {
             blame: frame.overlay.blame.as_ref(),
             signs: moment.signs,
         });
+        let focus = match subject {
+            Some(index) => find_focus(play, moment, index),
+            None => Focus {
+                look: moment.sentence.look.iter().map(|actor| actor.0).collect(),
+                ..Focus::default()
+            },
+        };
         View {
             has_begun: recording.n_events_at(moment.time_ms) > 0,
-            focus: subject.map_or(Focus::default(), |index| find_focus(play, moment, index)),
+            focus,
             timers: list_timers(play, recording, moment.time_ms),
             tallies: list_tallies(play, &frame.picture, world),
             frame: self.views.add_own_frame(frame),
@@ -202,8 +209,12 @@ impl Camera<'_> {
     }
 
     /// Returns the actor whose sets are outlined: that of the sentence if it has changed one or has
-    /// succeeded, and at the end the first that has succeeded.
+    /// succeeded, and at the end the first that has succeeded, unless other actors stand out.
     fn find_outlined_actor(&self, moment: FilmedMoment<'_>) -> Option<ActorId> {
+        if !moment.sentence.look.is_empty() {
+            return None;
+        }
+
         let outlines = &self.picture.options().outlines;
         let is_about_set = |played: &&PlayedEvent<'_>, counts_changes: bool| {
             let outcome = &played.event.outcome;
