@@ -148,6 +148,38 @@ fn a_slide_gets_a_protocol_of_the_deck_or_a_still_picture_and_loses_it_again() {
 }
 
 #[test]
+fn both_halves_of_a_split_slide_have_one_scene_and_change_it_together() {
+    let spare = SCENE.replace("one", "spare") + "optional = true\n" + STORY;
+    let scenes = format!("{SCENE}{STORY}\n{spare}");
+    let mut workspace = workspace_with(TABLE, &scenes);
+    change_slide(&mut workspace, 1, &json!("split"));
+    let second = read_slide(&mut workspace, 2);
+    assert_eq!([&second["scene"], &second["cells"]["rewind"]], ["one", "0"]);
+    assert_eq!(read_all(&workspace)["scenes.toml"], scenes);
+
+    let request =
+        json!({ "do": "set_animation", "slide": second["id"], "from": "scene", "name": "spare" });
+    let outline = save(&mut workspace, &request)["outline"].take();
+    assert_eq!(
+        [1, 2].map(|index| &outline["slides"][index]["scene"]),
+        ["spare"; 2]
+    );
+    assert_eq!(outline["unused_scenes"], json!([["one", "It asks."]]));
+    read_clean_content("spare", workspace.inputs());
+}
+
+#[test]
+fn an_optional_scene_outlives_its_slide_but_a_copy_of_it_does_not() {
+    let scenes = format!("{SCENE}optional = true\n");
+    let mut workspace = workspace_with(TABLE, &scenes);
+    change_slide(&mut workspace, 1, &json!("copy"));
+    for _ in 0..2 {
+        change_slide(&mut workspace, 1, &json!("remove"));
+    }
+    assert_eq!(read_all(&workspace)["scenes.toml"], scenes);
+}
+
+#[test]
 fn casts_follow_the_roles_of_their_protocol() {
     let other = SCENE.replace("one", "two").replace("t = 2", "t = 3");
     let table = TABLE.replace("\tLast", "two\tLast");

@@ -67,3 +67,38 @@ fn a_house_colour_of_a_theme_is_checked_for_contrast() {
         "{messages}"
     );
 }
+
+#[test]
+fn a_setting_at_the_end_of_the_file_has_to_move_to_its_top() {
+    for (header, line) in [
+        ("[value]", "colour = '#8c1515'"),
+        ("[value]", "colour = 'blue'"),
+        ("[value]", "title = 'Lecture 3'"),
+        ("[value]", "stories = false"),
+        ("[value.yes]", "author = 'Ada'"),
+        ("[role]", "colour = 'blue'"),
+        ("[role.acceptor]", "footer = 'May'"),
+        ("[columns]", "logo = 'logo.svg'"),
+    ] {
+        let (site, messages) = try_build(&deck_with(&format!("{header}\n{line}\n")));
+        assert!(site.is_none(), "{line} builds in {header}");
+        assert!(
+            messages.contains(&format!("stands in `{header}`")),
+            "{messages}"
+        );
+        assert_eq!(messages.matches("help:").count(), 1, "{messages}");
+    }
+}
+
+#[test]
+fn a_table_keeps_its_own_keys_that_are_named_like_settings() {
+    for settings in [
+        "[value]\nchange = 'green'",
+        "[value]\ncolour = { colour = 'green' }",
+        "[role.acceptor]\ncolour = 'blue'",
+        "[columns]\ntitle = 'title'",
+    ] {
+        let (site, messages) = try_build(&deck_with(settings));
+        assert!(site.is_some(), "{messages}");
+    }
+}

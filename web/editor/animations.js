@@ -149,6 +149,10 @@ function openAnimations(editor) {
   const figures = protocols.map((name) =>
     card(`Rules of ${name}`, "as a figure", choose({ from: "algorithm", name }, "Picture")),
   );
+  const unused = (deck.outline?.unused_scenes ?? []).map(([name, sentence]) => {
+    const run = choose({ from: "scene", name }, sentence ? "Story" : "Picture");
+    return card(name, plainText(sentence), run);
+  });
   const fromLesson = () => {
     dialog.close();
     openLessons(editor, true);
@@ -167,6 +171,12 @@ function openAnimations(editor) {
       card("From a lesson…", "with its story", fromLesson),
       ...figures,
     ),
+    ...(unused.length
+      ? [
+          make("h3", {}, "Or a scene of this lesson that no slide shows"),
+          make("div", { class: "cards" }, ...unused),
+        ]
+      : []),
     make("h3", {}, "Or do without a protocol"),
     make(
       "div",

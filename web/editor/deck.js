@@ -24,7 +24,7 @@ import { listenToBuilds } from "../shared/listen.js";
 import { compareTexts, hasMoves, withMissingLists } from "./moved_texts.js";
 import { haveSameCells, matchSlides } from "./same_slide.js";
 import { IN_STUDIO, SERVER, send } from "./server.js";
-import { clearToasts } from "./widgets.js";
+import { clearToasts, toast } from "./widgets.js";
 
 /** The title with which the server adds a slide. */
 export const NEW_TITLE = "New slide";
@@ -275,10 +275,17 @@ export class Deck extends EventTarget {
     if (this.slide) this.#insertSlide("copy", this.slide);
   }
 
+  /** Like `duplicateSlide`, but the copy shows the picture as the story has left it. */
+  splitSlide() {
+    if (!this.slide) return;
+    this.#insertSlide("split", this.slide);
+    toast("Both slides have the whole text. On each, delete what belongs to the other.");
+  }
+
   /**
    * Adds a slide after the selected one, and selects it. The next keys are meant for it, so it can
    * be edited before the server has it.
-   * @type {(action: "add" | "copy", contents: Pick<Slide, "name" | "cells">) => void}
+   * @type {(action: "add" | "copy" | "split", contents: Pick<Slide, "name" | "cells">) => void}
    */
   #insertSlide(action, { name, cells }) {
     const after = this.selected;

@@ -148,8 +148,32 @@ function describeReason(editor, draft, problem, { slide, file, from }) {
 
   const correction = offerCorrection(editor, draft, problem);
   const copy = offerCopy(editor, problem, file, entry.slide);
-  entry.fixes.unshift(...[correction, copy].flatMap((fix) => fix ?? []));
+  const otherScene = offerOtherScene(editor, draft, problem);
+  entry.fixes.unshift(...[correction, copy, otherScene].flatMap((fix) => fix ?? []));
+  // The last clause says how to use that scene in the files.
+  if (problem.other_scene) entry.remedy = entry.remedy?.replace(/;[^;]*$/, "");
   return { ...entry, slide: entry.slide ?? slide, from, file: file ?? entry.file };
+}
+
+/**
+ * The fix for a story that does not fit a new cast, if another scene has one that does.
+ * @type {(editor: Editor, draft: Draft, problem: Problem) => Fix | undefined}
+ */
+function offerOtherScene({ deck, drafts }, { target }, problem) {
+  const name = problem.other_scene;
+  const isOfCast =
+    target.kind === "key" && target.path.join() === `scene,${parseSetting(problem).scene},cast`;
+  if (!name || !isOfCast) return undefined;
+
+  const then = () => {
+    drafts.discard(target);
+    toast(`This slide now shows “${name}”. Check the numbers in its text.`);
+  };
+  const options = { key: target.slide, then };
+  return {
+    label: `Use the scene “${name}”`,
+    run: () => deck.edit(() => ({ do: "set_animation", from: "scene", name }), options),
+  };
 }
 
 /**

@@ -142,6 +142,7 @@ function drawSlide(editor, slide) {
       make(
         "p",
         { class: "actions" },
+        button("Split in two", () => deck.splitSlide(), { class: "outlined" }),
         button("Duplicate", () => deck.duplicateSlide(), { class: "outlined" }),
         button("Delete", () => deleteSlides(editor, ...editor.selection.slides), {
           class: "outlined",
@@ -189,7 +190,9 @@ function drawDeck(editor) {
       spellcheck: "false",
       placeholder: "\\newcommand{\\vc}{\\mathit{VC}}",
     });
+    const colour = make("input", { type: "text", placeholder: "e.g. #8c1515 or blue" });
     parts.push(
+      labelled("House colour", inputs.plain({ kind: "setting", key: "colour" }, colour)),
       labelled(
         "LaTeX macros for all formulas",
         inputs.plain({ kind: "setting", key: "macros" }, macros),

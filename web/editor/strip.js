@@ -234,6 +234,7 @@ class Thumbnail {
     }
     openMenu(this.more, [
       ["New slide below", () => editor.canvas.addSlide()],
+      ["Split in two", () => deck.splitSlide()],
       ["Duplicate", () => deck.duplicateSlide()],
       ...moves,
       [(isHidden ? "Show" : "Hide") + which, () => selection.setHidden(!isHidden)],

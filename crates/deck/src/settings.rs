@@ -145,16 +145,17 @@ impl Settings {
     }
 }
 
-/// Parses `deck.toml`. `themes` and `languages` list the available ones. Returns `None` if it is
-/// not valid TOML.
+/// Parses `deck.toml`. `themes` and `languages` list the available ones, and `is_value_style`
+/// knows the colours and forms of values. Returns `None` if it is not valid TOML.
 pub fn parse_deck_settings(
     source: &Arc<Source>,
     themes: &[&str],
     languages: &[&str],
+    is_value_style: fn(&str) -> bool,
     diagnostics: &mut Diagnostics,
 ) -> Option<Settings> {
     toml_reader::parse(source, diagnostics, |keys| {
-        parse_settings_table(keys, themes, languages)
+        parse_settings_table(keys, themes, languages, is_value_style)
     })
 }
 
@@ -170,6 +171,7 @@ fn parse_settings_table(
     mut keys: TableReader<'_>,
     themes: &[&str],
     languages: &[&str],
+    is_value_style: fn(&str) -> bool,
 ) -> Settings {
     let reader = keys.reader;
     let title = keys.take_string("title");
@@ -194,19 +196,18 @@ fn parse_settings_table(
     let address = keys.take_string("address");
     let address = address.map(|address| parse_deck_url(reader, &address));
 
-    let roles = keys
-        .take_table("role")
-        .map(TableReader::into_table_entries)
-        .unwrap_or_default()
-        .into_iter()
-        .map(|(role, keys)| parse_role_settings(role, keys))
+    let top_level = keys.requested_keys();
+    let roles = keys.take_table("role").map(|mut table| {
+        table.report_misplaced_keys(&top_level);
+        table.into_table_entries()
+    });
+    let roles = (roles.into_iter().flatten())
+        .map(|(role, keys)| parse_role_settings(role, keys, &top_level))
         .collect();
-    let values = keys
-        .take_table("value")
-        .map(TableReader::into_string_or_table_entries);
-    let values = values.into_iter().flatten();
+    let values = keys.take_table("value");
+    let values = values.map(|table| parse_value_settings(table, &top_level, is_value_style));
     // The table is also read without valid settings, so this only checks `[columns]`.
-    SlideSchema::take(&mut keys);
+    SlideSchema::take(&mut keys, &top_level);
     keys.report_unknown_keys();
 
     let repeated_texts = [&title, &description, &author, &footer];
@@ -240,15 +241,33 @@ fn parse_settings_table(
         has_stories,
         bakes_runs,
         roles,
-        values: values
-            .map(|(word, entry)| parse_value_setting(word, entry, reader))
-            .collect(),
+        values: values.unwrap_or_default(),
     }
+}
+
+fn parse_value_settings(
+    mut table: TableReader<'_>,
+    top_level: &[&str],
+    is_value_style: fn(&str) -> bool,
+) -> Vec<ValueSetting> {
+    // A value may be named like a setting, as in `change = "green"`. But `colour = "green"` is far
+    // more likely the house colour.
+    let mut misplaced = top_level.to_vec();
+    misplaced
+        .retain(|name| *name == "colour" || !table.peek_string(name).is_some_and(is_value_style));
+    table.report_misplaced_keys(&misplaced);
+
+    let reader = table.reader;
+    let entries = table.into_string_or_table_entries().into_iter();
+    entries
+        .map(|(word, entry)| parse_value_setting(word, entry, top_level, reader))
+        .collect()
 }
 
 fn parse_value_setting(
     word: Spanned<String>,
     entry: StringOrTable<'_>,
+    top_level: &[&str],
     reader: &Reader,
 ) -> ValueSetting {
     let (name, style) = match entry {
@@ -267,6 +286,7 @@ fn parse_value_setting(
         StringOrTable::Table(mut keys) => {
             let name = keys.take_string("name");
             let style = keys.take_string("colour");
+            keys.report_misplaced_keys(top_level);
             keys.report_unknown_keys();
             (name, style)
         }
@@ -339,7 +359,11 @@ fn parse_deck_url(reader: &Reader, raw: &Spanned<String>) -> String {
     format!("{address}/")
 }
 
-fn parse_role_settings(role: Spanned<String>, mut keys: TableReader<'_>) -> RoleSettings {
+fn parse_role_settings(
+    role: Spanned<String>,
+    mut keys: TableReader<'_>,
+    top_level: &[&str],
+) -> RoleSettings {
     let reader = keys.reader;
     let one = keys.take_string("name");
     let many = keys.take_string("plural");
@@ -348,6 +372,7 @@ fn parse_role_settings(role: Spanned<String>, mut keys: TableReader<'_>) -> Role
     let colours = keys.take_strings("colours");
     let is_solid = keys.take_bool("solid");
     let shape = keys.take_string("shape");
+    keys.report_misplaced_keys(top_level);
     keys.report_unknown_keys();
 
     for name in one.iter().chain(&many).chain(&names) {

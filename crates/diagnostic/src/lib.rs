@@ -140,6 +140,8 @@ pub struct Diagnostic {
     pub help: Option<Help>,
     /// A scene that reproduces the problem, as TOML for `scenes.toml`.
     pub scene: Option<String>,
+    /// The name of a scene that could be shown instead of the one with the problem.
+    pub other_scene: Option<String>,
     /// More lines of help, which are too many to show unless the author asks for them.
     pub detail: String,
 }
@@ -299,6 +301,7 @@ impl Diagnostic {
             also: Vec::new(),
             help: None,
             scene: None,
+            other_scene: None,
             detail: String::new(),
         }
     }

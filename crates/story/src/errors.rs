@@ -36,6 +36,9 @@ const CLICKS_PER_ACTOR_MAX: usize = 3;
 /// How many of the last events of each sentence an error shows.
 const EVENTS_PER_SENTENCE_MAX: usize = 8;
 
+/// The remedy for a search that has hit its limit.
+pub const ADD_STEPS_HELP: &str = "add the steps that lead up to it";
+
 /// The words that follow the remedy for a story that fails.
 pub const WITHOUT_STORY_HELP: &str = "\n\
     if the story was written for another cast or protocol, change its steps; `synod tell` shows \
@@ -156,7 +159,7 @@ impl SearchFailure {
                 (
                     format!("`{text}` was not reached in sentence {beat_number}"),
                     format!(
-                        "the search stopped after {states} states; add the steps that lead up to it"
+                        "the search stopped after {states} states; {ADD_STEPS_HELP}"
                     ),
                 )
             }

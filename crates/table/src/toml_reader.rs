@@ -290,6 +290,12 @@ impl<'a> TableReader<'a> {
         entries.any(|it| it.name.get_ref() == name && it.value.get_ref().as_table().is_some())
     }
 
+    /// Returns the unread key `name` if it is a string, without taking it.
+    pub fn peek_string(&self, name: &str) -> Option<&str> {
+        let entry = (self.entries.iter()).find(|entry| entry.name.get_ref() == name)?;
+        entry.value.get_ref().as_str()
+    }
+
     /// Takes a string.
     pub fn take_string(&mut self, name: &'static str) -> Option<Spanned<String>> {
         self.take_entry(name)?.read_string()
@@ -427,6 +433,29 @@ impl<'a> TableReader<'a> {
     /// Reads all remaining keys as tables, in source order.
     pub fn into_table_entries(self) -> Vec<(Spanned<String>, TableReader<'a>)> {
         self.read_remaining_entries(Entry::read_table)
+    }
+
+    /// Returns the names of the keys that have been asked for so far.
+    pub fn requested_keys(&self) -> Vec<&'static str> {
+        self.requested.clone()
+    }
+
+    /// Reports and removes the unread keys that belong at the top of the file. A line that is added
+    /// at the end of a file lands in the table of the last `[header]`.
+    pub fn report_misplaced_keys(&mut self, top_level: &[&str]) {
+        let header = &self.span.source.text[self.span.range.clone()];
+        let is_misplaced = |entry: &mut Entry<'_>| {
+            header.starts_with('[')
+                && top_level.contains(&entry.name.get_ref().as_ref())
+                && !entry.value.get_ref().is_table()
+        };
+        for entry in self.entries.extract_if(.., is_misplaced) {
+            let Spanned { value: name, span } = entry.read_key();
+            let header = truncate_for_message(header);
+            let message = format!("`{name}` is a setting of the deck, but stands in `{header}`");
+            let help = "move it to the top of the file, above the first line in square brackets";
+            self.reader.error(&span, message, help);
+        }
     }
 
     /// Reports every key that was not taken.

@@ -53,6 +53,8 @@ pub struct Problem {
     pub replacement: Option<Replacement>,
     /// A scene that replays the run that breaks a claim, as TOML for `scenes.toml`.
     pub counterexample: Option<String>,
+    /// The name of a scene whose story fits the cast, if that of this scene does not.
+    pub other_scene: Option<String>,
     /// The message as a terminal shows it.
     pub details: String,
 }

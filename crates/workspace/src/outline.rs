@@ -14,7 +14,7 @@ use generator::site::Inputs;
 use generator::site::read::files::translation_languages;
 use scene::schema::SceneKey;
 use serde::Serialize;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use table::toml_patch::{KeyedString, find_toml_strings};
 use table::translation::Translation;
 
@@ -30,6 +30,8 @@ pub struct Outline {
     pub has_stories: bool,
     /// The names of the deck's protocols.
     pub protocols: Vec<String>,
+    /// The scenes that no slide has, each with the first sentence of its story, if any.
+    pub unused_scenes: Vec<(String, String)>,
     /// The languages into which it is translated.
     pub languages: Vec<String>,
     /// The columns that are on or off, with their labels and their values in an empty cell.
@@ -88,8 +90,10 @@ pub fn build_outline(
     let files = inputs.content.files.keys();
     let protocols = files.filter_map(|path| protocol_name(path));
     let languages = translation_languages(&inputs.content);
+    let slides = list_slides(inputs, deck, ids);
     Outline {
-        slides: list_slides(inputs, deck, ids),
+        unused_scenes: list_unused_scenes(deck, &slides),
+        slides,
         settings: read_settings(inputs, deck.translation.as_ref()),
         has_stories: parsed.is_none_or(|deck| deck.settings.has_stories),
         protocols: protocols.map(String::from).collect(),
@@ -150,6 +154,18 @@ fn list_slides(inputs: &Inputs, deck: &ParsedDeck, ids: Vec<SlideId>) -> Vec<Out
         });
     }
     slides
+}
+
+fn list_unused_scenes(deck: &ParsedDeck, slides: &[OutlineSlide]) -> Vec<(String, String)> {
+    let used: BTreeSet<&String> = slides.iter().flat_map(|slide| &slide.scene).collect();
+    let scenes = deck.content.scenes.iter().map(|scene| &scene.parsed);
+    let unused = scenes.filter(|scene| !used.contains(&scene.name));
+    let described = unused.map(|scene| {
+        let first = scene.play().and_then(|play| play.story().beats.first());
+        let sentence = first.map(|beat| beat.text.clone());
+        (scene.name.clone(), sentence.unwrap_or_default())
+    });
+    described.collect()
 }
 
 fn non_empty_cells(

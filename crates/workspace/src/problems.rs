@@ -77,6 +77,7 @@ pub fn describe(files: &Folder, diagnostic: &Diagnostic) -> Problem {
         slide: None,
         replacement: replacement.filter(|replacement| !replacement.candidates.is_empty()),
         counterexample: diagnostic.scene.clone(),
+        other_scene: diagnostic.other_scene.clone(),
         details: strip_str(&report::render(&[diagnostic.in_detail()])).to_string(),
     }
 }

@@ -21,6 +21,7 @@ use generator::site::course::{COURSE_FILE, parse_course};
 use generator::site::read::templates::merge_with_built_in_templates;
 use generator::site::{Folder, Inputs};
 use include_dir::Dir;
+use scene::picture::colours::is_value_style;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use std::path::Path;
@@ -267,6 +268,7 @@ impl Lesson {
             &source,
             &[settings::DEFAULT_THEME],
             &[words::DEFAULT_LANGUAGE],
+            is_value_style,
             &mut diagnostics,
         );
         settings.expect("a lesson has a title")

@@ -9,7 +9,7 @@ const SCENE: &str = r#"
 cast = { client = 1, server = 1 }
 registers = { server = { fruit = "blank" } }
 story = [
-  { say = "It is asked.", do = "client > server: write" },
+  { say = "It is asked.", do = "client > server: write", ask = true },
   { say = "It is stored.", do = "server: fruit = apricot" },
 ]
 "#;
@@ -20,7 +20,7 @@ pub async fn several_slides_on_a_sheet_show_how_their_stories_end(browser: &mut 
     browser.open(&file_url(&folder, "print.html")).await;
 
     let visible_texts = "[...document.querySelectorAll('.sheet[id]')].map((sheet) =>
-        [...sheet.querySelectorAll('text, figcaption')]
+        [...sheet.querySelectorAll('text, figcaption, .lead-in')]
             .filter((part) => part.getBoundingClientRect().width)
             .map((part) => part.textContent).join(' '))";
     for layout in ["2", "4", "6", "slides", "quiz", "all"] {
@@ -35,6 +35,11 @@ pub async fn several_slides_on_a_sheet_show_how_their_stories_end(browser: &mut 
             let shows_end = index == 0 && ["2", "4", "6"].contains(&layout);
             let found = ["apricot", "It is stored."].map(|words| text.contains(words));
             assert_eq!(found, [shows_end; 2], "{layout}: {text}");
+            assert_eq!(
+                text.contains("It is asked."),
+                !shows_end,
+                "{layout}: {text}"
+            );
             assert!(shows_end || text.contains("blank"), "{layout}: {text}");
         }
     }

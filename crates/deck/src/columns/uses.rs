@@ -71,15 +71,17 @@ impl SlideSchema {
         let ignored = &mut Vec::new();
         let bytes = files.get("deck.toml").map_or(&[][..], Vec::as_slice);
         let source = Source::from_bytes("", bytes, ignored);
-        let schema = toml_reader::parse(&source, ignored, |mut keys| SlideSchema::take(&mut keys));
+        let schema = toml_reader::parse(&source, ignored, |mut keys| {
+            SlideSchema::take(&mut keys, &[])
+        });
         SlideSchema {
             has_settings: !bytes.is_empty(),
             ..schema.unwrap_or_default()
         }
     }
 
-    /// Takes `[columns]` from the keys of `deck.toml`.
-    pub(crate) fn take(settings: &mut TableReader<'_>) -> SlideSchema {
+    /// Takes `[columns]` from the keys of `deck.toml`, of which `top_level` names the others.
+    pub(crate) fn take(settings: &mut TableReader<'_>, top_level: &[&str]) -> SlideSchema {
         let mut schema = SlideSchema::default();
         let Some(mut keys) = settings.take_table("columns") else {
             return schema;
@@ -101,6 +103,7 @@ impl SlideSchema {
                 section.entry(column_use).or_default().push(header.value);
             }
         }
+        keys.report_misplaced_keys(top_level);
         keys.report_unknown_keys();
         schema
     }

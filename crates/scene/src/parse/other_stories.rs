@@ -11,7 +11,7 @@ use crate::play::Protocols;
 use crate::schema::{RawCast, RawScene};
 use diagnostic::{Diagnostic, Severity};
 use protocol::program::Role;
-use story::errors::WITHOUT_STORY_HELP;
+use story::errors::{ADD_STEPS_HELP, WITHOUT_STORY_HELP};
 use table::toml_reader::Spanned;
 
 /// Extends the help of the first error in the story of `raw`, if one of `scenes` has a story for
@@ -54,8 +54,13 @@ pub(super) fn suggest_other_story(
     );
     let help = &mut error.help.get_or_insert_default().text;
     let end = help.find(WITHOUT_STORY_HELP).unwrap_or(help.len());
-    let separator = if end == 0 { "" } else { "\n" };
-    help.insert_str(end, &format!("{separator}{remedy}"));
+    // More steps cannot lead to what this cast never does.
+    if end == 0 || help[..end].ends_with(ADD_STEPS_HELP) {
+        help.replace_range(..end, &remedy);
+    } else {
+        help.insert_str(end, &format!("\n{remedy}"));
+    }
+    error.other_scene = Some(other.name.clone());
     Some(())
 }
 

@@ -79,6 +79,8 @@ pub enum Animation {
     Starter { starter: String, name: String },
     /// A protocol of the deck.
     Protocol { name: String },
+    /// A scene of the deck. Only this can take the place of another.
+    Scene { name: String },
     /// The rules of a protocol of the deck, as a figure.
     Algorithm { name: String },
     /// The scene on a slide of a lesson, with its story.
@@ -113,7 +115,8 @@ impl Edit for AnimationEdit {
             lessons,
         } = self;
         let (table, row) = deck.row_at(*index)?;
-        let has_scene = find_scene_name(deck, row).is_some();
+        let old_scene = find_scene_name(deck, row);
+        let mut rows = vec![row];
         let mut cells = Vec::new();
         let scene = match animation {
             Animation::Nowhere => {
@@ -121,7 +124,16 @@ impl Edit for AnimationEdit {
                 cells.push((SlideColumn::Question, String::new()));
                 String::new()
             }
-            _ if has_scene => {
+            Animation::Scene { name } => {
+                if let Some(old) = old_scene {
+                    // The old scene can be chosen again, and both halves of a split slide change.
+                    transaction.set_scene_key(old, SceneKey::Optional, &KeyValue::Truth(true))?;
+                    rows = table.rows.iter().collect();
+                    rows.retain(|row| find_scene_name(deck, row) == old_scene);
+                }
+                name.clone()
+            }
+            _ if old_scene.is_some() => {
                 return Err(EditError::from_message("this slide already has a picture"));
             }
             Animation::Starter { starter, name } => add_starter(transaction, starter, name)?,
@@ -143,13 +155,15 @@ impl Edit for AnimationEdit {
         cells.push((SlideColumn::Scene, scene));
 
         for (column, text) in cells {
-            if row.non_empty_cell(column).unwrap_or_default() != text {
-                let change = Change::SetCell {
-                    row: row.row,
-                    column: column.name().to_string(),
-                    text,
-                };
-                change_slides(transaction, &table.file, &change)?;
+            for row in &rows {
+                if row.non_empty_cell(column).unwrap_or_default() != text {
+                    let change = Change::SetCell {
+                        row: row.row,
+                        column: column.name().to_string(),
+                        text: text.clone(),
+                    };
+                    change_slides(transaction, &table.file, &change)?;
+                }
             }
         }
         keep_role_looks(transaction, deck)?;

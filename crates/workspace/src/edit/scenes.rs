@@ -40,8 +40,13 @@ pub(super) fn append_scene_copy(
         parent: "scene",
         name,
         new_name: &new_name,
-        // The slides that the original lists would have two scenes.
-        omitted_keys: &[omitted, &[SceneKey::Slides.name()]].concat(),
+        // The slides that the original lists would have two scenes. And a copy is made for one
+        // slide, so it goes when that does.
+        omitted_keys: &[
+            omitted,
+            &[SceneKey::Slides.name(), SceneKey::Optional.name()],
+        ]
+        .concat(),
     };
     let edit = edit_to_append_table_copy(&scenes, &table)
         .ok_or_else(|| EditError::from_message(format!("the scene `{name}` cannot be copied")))?;
@@ -78,8 +83,8 @@ pub(super) fn import_scene(
     Ok(copy)
 }
 
-/// Takes a slide's scene away from it, and removes the scene unless something else needs it. Its
-/// protocol stays.
+/// Takes a slide's scene away from it, and removes the scene unless it is optional or something
+/// else needs it. Its protocol stays.
 pub(super) fn release_scene(
     transaction: &mut Transaction<'_>,
     deck: &ParsedDeck,
@@ -97,13 +102,11 @@ pub(super) fn release_scene(
     let is_shared =
         rows.any(|other| other.row != row.row && find_scene_name(deck, other) == Some(name));
     // The other numbers in `slides` may belong to hidden rows.
-    let is_listed = deck
-        .content
-        .scenes
-        .iter()
-        .any(|scene| scene.parsed.name == name && scene.parsed.slides.len() > 1);
+    let mut parsed = deck.content.scenes.iter().map(|scene| &scene.parsed);
+    let is_kept =
+        parsed.any(|scene| scene.name == name && (scene.is_optional || scene.slides.len() > 1));
     let is_continued = !list_scenes_with_setting(&scenes, SceneKey::After, name).is_empty();
-    if is_shared || is_listed || is_continued {
+    if is_shared || is_kept || is_continued {
         return Ok(());
     }
     remove_scene(transaction, name)

@@ -75,6 +75,8 @@ pub enum SlideAction {
     Move(usize),
     /// Inserts a copy after it, with a scene of its own.
     Copy,
+    /// Inserts a copy after it, which shows the same scene as its story has left it.
+    Split,
     /// Hides it, or shows it again.
     Hide(bool),
     /// Removes it, and its scene unless another slide needs that.
@@ -200,6 +202,10 @@ impl Edit for SlideEdit {
             }
             SlideAction::Copy => {
                 let cells = duplicate_slide_with_scene(transaction, deck, &table.rows[index])?;
+                vec![row_insertion_change(row + 1, cells)]
+            }
+            SlideAction::Split => {
+                let cells = cells_for_second_half(deck, &table.rows[index]);
                 vec![row_insertion_change(row + 1, cells)]
             }
             SlideAction::Take { row: source, .. } => {
@@ -348,6 +354,16 @@ fn duplicate_slide_with_scene(
         cells.insert(SlideColumn::Scene.name(), copy);
     }
     Ok(cells)
+}
+
+/// Returns the cells for a slide that goes on from the picture of `row`.
+fn cells_for_second_half(deck: &ParsedDeck, row: &RawSlide) -> Cells {
+    let mut cells = cells_for_duplicate_slide(row);
+    if let Some(scene) = find_scene_name(deck, row) {
+        cells.insert(SlideColumn::Scene.name(), scene.to_string());
+        cells.insert(SlideColumn::Rewind.name(), "0".to_string());
+    }
+    cells
 }
 
 /// Copies the scene, the protocol and the images of a lesson's slide. Returns the cells for the

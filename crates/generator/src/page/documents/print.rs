@@ -329,7 +329,8 @@ fn draw_printed_scene(storyboard: &Storyboard<'_>, is_cover: bool) -> PrintedSce
 fn write_asking_sentence(scene: &Scene) -> Option<String> {
     let play = scene.play()?;
     let number = scene.picture.options().ask?;
-    Some(sentence_html_with_unsaid_verdict(scene, play, number - 1))
+    let sentence = sentence_html_with_unsaid_verdict(scene, play, number - 1);
+    Some(format!("<span class=\"lead-in\">{sentence}</span>"))
 }
 
 /// Returns the play of a scene if it has a story.

@@ -28,6 +28,7 @@ use deck::settings;
 use deck::settings::Settings;
 use deck::slides::slide_table::JoinedTable;
 use diagnostic::{Diagnostic, Diagnostics};
+use scene::picture::colours::is_value_style;
 use std::borrow::Cow;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -174,8 +175,13 @@ impl<'a> DeckReader<'a> {
         let source = load_optional_file(&self.inputs.content, "deck.toml", diagnostics);
         let themes = list_theme_names(files);
         let languages = words::available_languages(files.keys());
-        let mut settings =
-            settings::parse_deck_settings(&source, &themes, &languages, diagnostics)?;
+        let mut settings = settings::parse_deck_settings(
+            &source,
+            &themes,
+            &languages,
+            is_value_style,
+            diagnostics,
+        )?;
         self.fill_in_title(&mut settings, diagnostics);
 
         let Some(translation) = translation else {
@@ -197,7 +203,7 @@ impl<'a> DeckReader<'a> {
     fn unchecked_settings(&self) -> Option<Settings> {
         let ignored = &mut Diagnostics::new();
         let source = load_optional_file(&self.inputs.content, "deck.toml", ignored);
-        settings::parse_deck_settings(&source, &[], &[], ignored)
+        settings::parse_deck_settings(&source, &[], &[], is_value_style, ignored)
     }
 
     /// Takes the title from the table of slides, unless the settings have one.

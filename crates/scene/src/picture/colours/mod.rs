@@ -199,6 +199,11 @@ fn parse_styles(
     styles
 }
 
+/// Whether `[value]` in `deck.toml` can give a value this colour or form.
+pub fn is_value_style(text: &str) -> bool {
+    parse_style(text).is_some()
+}
+
 /// Parses a colour, a form, one of each in any order, or `plain`.
 fn parse_style(text: &str) -> Option<Style> {
     if text == PLAIN {
