@@ -94,7 +94,7 @@ async function recordStory(editor, save) {
 
   await editor.clickActor("L");
   await editor.slide.getByLabel("stored by follower 1, follower 2").waitFor();
-  await editor.slide.locator("main > .stage.resting").waitFor();
+  await editor.slide.locator("main > figure > .stage.resting").waitFor();
   await page.keyboard.type("The leader writes, and two followers store the new value.\n");
 
   await editor.clickActor("F3");

@@ -158,11 +158,11 @@ export class Canvas {
     }
 
     const heading = page?.querySelector("main > h1");
-    const body = page?.querySelector(this.isCover ? ".lead" : "[role=status]");
+    const isCaption = text.target()?.kind === "cell";
+    const lasting = isCaption ? page?.querySelector(".lasting > .caption")?.parentElement : undefined;
+    const body = lasting ?? page?.querySelector(this.isCover ? ".lead" : "[role=status]");
     this.#placeTitle(heading);
     this.#place(text, body, DEFAULTS.text);
-    const textBox = body?.closest(".pictured .said");
-    if (body && textBox) this.#keepInBox(body, textBox);
     text.field.setPlaceholder(this.#textPlaceholder());
 
     const diagramHeight = page?.querySelector("main .mermaid")?.clientHeight || SLIDE_HEIGHT / 2;
@@ -250,23 +250,6 @@ export class Canvas {
   #textPlaceholder() {
     if (this.isCover) return "What the lesson is about";
     return this.deck.slide?.scene ? "Add a sentence" : "Add text, or drop an image";
-  }
-
-  /**
-   * Below a picture, the text may be longer than its box. The field covers only what is in view, so
-   * that it takes no clicks from the picture or the buttons. It grows while it is being edited.
-   * @type {(body: Element, textBox: Element) => void}
-   */
-  #keepInBox(body, textBox) {
-    const { style, classList } = this.text.box;
-    const [text, room] = [body, textBox].map((it) => it.getBoundingClientRect());
-    const top = Math.max(text.top, room.top);
-    const bottom = classList.contains("shown") ? SLIDE_HEIGHT - BOTTOM_MARGIN : room.bottom;
-    Object.assign(style, {
-      top: `${top}px`,
-      minHeight: `${Math.min(text.bottom, room.bottom) - top}px`,
-      maxHeight: `${bottom - top}px`,
-    });
   }
 
   /**

@@ -15,13 +15,16 @@ import { previewOf } from "./server.js";
 /** What a slide looks like while it is edited. */
 const STYLE = `
 html { overflow: hidden; }
-.hint, .notice, .score, #menu :is(a, [data-do=presenter], [data-do=fullscreen], [data-do=link],
+.notice, .score, #menu :is(a, [data-do=presenter], [data-do=fullscreen], [data-do=link],
   [data-do=help], .tools, .for-readers) { display: none !important; }
 [data-points] :is(li, [data-step], .mermaid g) { visibility: visible !important; }
 /* An exercise shows its headline and its question, so that both can be edited. */
 main > .question { display: none !important; }
 main:has(> .question) :is(h1, .exercise > .ask) { position: static !important;
   width: auto !important; height: auto !important; clip-path: none !important; }
+/* A caption is edited as a whole, with its instruction. */
+.lasting small { display: inline-block !important; }
+.under:not(.running) :is(.instruction, .hint) { visibility: hidden; }
 [data-edits] { cursor: text; }
 /* The name of a role may be behind the invisible area of its actor. */
 .figure > .area { pointer-events: none; }

@@ -45,8 +45,8 @@ function middleOf(element) {
 
 /** The panel behind an actor, in each arrangement that has one. @param {Element} actor */
 function rowsOf(actor) {
-  const nth = findAll("main > .stage [data-actor]:not(.offstage)").indexOf(actor);
-  return findAll("main > .stage .lifts").flatMap(({ children }) => children[nth] ?? []);
+  const nth = findAll("main > figure > .stage [data-actor]:not(.offstage)").indexOf(actor);
+  return findAll("main > figure > .stage .lifts").flatMap(({ children }) => children[nth] ?? []);
 }
 
 /** @type {(variant: Variant, answers: Answers, overlay: Overlay) => Controls} */
@@ -57,7 +57,7 @@ function makeOptions({ parts }, answers, overlay) {
       if (answers.isChecked) return answers.explain(nth);
       answers.give(nth, answers.given[nth] === "yes" ? "" : "yes");
     };
-    const actor = part.actor && find(`main > .stage [data-actor="${part.actor}"]`);
+    const actor = part.actor && find(`main > figure > .stage [data-actor="${part.actor}"]`);
     const sign = make("span", { class: "sign", "aria-hidden": "true" });
     if (actor) {
       actor.onclick = sign.onclick = button.onclick;
@@ -71,7 +71,7 @@ function makeOptions({ parts }, answers, overlay) {
           rowsOf(actor).find((it) => it.getBoundingClientRect().width);
         const shape = find(".badge .shape", actor) ?? actor;
         // It is on the outside, where no messages arrive.
-        const isLeft = row && row.getBoundingClientRect().right < middleOf(find("main > .stage"));
+        const isLeft = row && row.getBoundingClientRect().right < middleOf(find("main > figure > .stage"));
         sign.dataset.side = row ? (isLeft ? "left" : "right") : "";
         return row || shape;
       });

@@ -65,12 +65,11 @@ export class Exercise {
   };
 
   constructor() {
-    const picture = find("main > .stage").cloneNode(true);
+    const picture = find("main > figure > .stage").cloneNode(true);
     this.#variants = findAll(".exercise > template").map((it) => readVariant(it, picture));
     const actions = make("div", { class: "actions" }, this.#count, ...Object.values(this.#buttons));
     find(".exercise").append(make("div", { class: "row" }, this.#options, actions));
     // The controls must not scroll with the text.
-    find(".said").after(find(".exercise"));
     find(".exercise > .ask").id = "ask";
     find("main > h1")?.after(this.#headline);
     this.#buttons.another.textContent = word("exercise_another");
@@ -152,7 +151,7 @@ export class Exercise {
     const picture = /** @type {SVGSVGElement} */ (document.importNode(variant.picture, true));
     this.#playback?.stop();
     this.#playback = undefined;
-    find("main > .stage").replaceWith(picture);
+    find("main > figure > .stage").replaceWith(picture);
     this.#overlay.clear(picture);
 
     const { diagram, runs } = this.#explanations[this.#nth];

@@ -53,5 +53,5 @@ export class Overlay {
  * @type {(name: string) => Element | undefined}
  */
 export const findBlank = (name) =>
-  findAll("main > .stage :is(text, tspan)").findLast((text) =>
+  findAll("main > figure > .stage :is(text, tspan)").findLast((text) =>
     text.textContent.trim() === name && text.getBoundingClientRect().width);

@@ -69,7 +69,7 @@ export function picturesOf(scene) {
   const others = findAll("template[data-cast]");
   let shown = `${scene.cast}`;
   /** The picture and its description. */
-  const parts = () => findAll("main > :is(.stage, #picture)");
+  const parts = () => findAll("main > figure > :is(.stage, #picture)");
   const pictures = new Map(others.map(({ dataset, content }) =>
     [dataset.cast, [...content.children]]));
   if (others.length) pictures.set(shown, parts().map((part) => part.cloneNode(true)));

@@ -11,8 +11,8 @@ const SLACK = 3;
 /** How long a box may keep moving after the wheel or the finger, in milliseconds. */
 const GLIDE_MS = 500;
 
-/** The page, the text below a picture, and the summary. */
-const boxes = () => [document.scrollingElement, find(".said"), find("#more.summary")];
+/** The page, and the summary. */
+const boxes = () => [document.scrollingElement, find("#more.summary")];
 
 /** @param {Element} box */
 const rangeOf = (box) => box.scrollHeight - box.clientHeight;
@@ -52,30 +52,15 @@ function step(box, direction) {
   return Math.abs(box.scrollTop - before) > SLACK;
 }
 
-/** Whether the end of the caption has been shown. Each sentence scrolls back to the top. */
-let isCaptionRead = false;
-
 /** Shows more of the slide, and returns whether there was more. */
 export function scrollDown() {
-  const [page, text] = boxes();
-  const isRunning = !!find(".under.running");
-
+  // During a run, the picture follows its steps, and a caption has been read before.
+  if (find(".under.running")) return false;
   // Points that are not revealed yet take room, but only the next one has to be in view.
   const ends = [find("main"), find("[data-points] .later")];
-  if (ends.every((end) => !end || boxOf(end).bottom > innerHeight + SLACK) && step(page, 1)) {
-    return true;
-  }
-
-  if (!isCaptionRead && step(text, 1)) return true;
-  isCaptionRead = true;
-  const sentence = isRunning && find(".said > [role=status]");
-  return !!sentence && boxOf(sentence).bottom > boxOf(text).bottom + SLACK && step(text, 1);
+  const goesOn = ends.every((end) => !end || boxOf(end).bottom > innerHeight + SLACK);
+  return goesOn && step(document.scrollingElement, 1);
 }
 
 /** Shows what has been scrolled away, and returns whether there was any. */
-export function scrollUp() {
-  const [page, text] = boxes();
-  if (find(".under.running") || !step(text, -1)) return step(page, -1);
-  isCaptionRead = false;
-  return true;
-}
+export const scrollUp = () => !find(".under.running") && step(document.scrollingElement, -1);

@@ -8,6 +8,7 @@ import { endsOf, states } from "./deck.js";
 import { startEmbedded } from "./embed.js";
 import { follow, jumpTo, skip, watchLinks, watchSwipes, watchWays } from "./go.js";
 import { onKey } from "./keys.js";
+import { watchPageEnd } from "./page_end.js";
 import { askWhere, help } from "./panels.js";
 import { preparePaper } from "./paper.js";
 import { recordVisit } from "./progress.js";
@@ -16,7 +17,6 @@ import { say, showNotice } from "./say.js";
 import { dropCurtain, liftCurtain, nameTheme, switchTheme, toggleFullscreen } from "./screen.js";
 import { startStaying } from "./stay.js";
 import { HEAR, hereName, hereNumber, inTalk, listenToTalk, present } from "./talk.js";
-import { watchTextBox } from "./text_box.js";
 
 Object.assign(DO, {
   next: () => follow("next"),
@@ -80,7 +80,7 @@ export function start() {
   }
   HEAR.notice = showNotice;
   listenToTalk();
-  watchTextBox();
+  watchPageEnd();
 
   if (root.dataset.embed === "") startEmbedded();
   root.dataset.ready = "";

@@ -34,17 +34,15 @@ export class Page {
   #drawCover;
   #drawScrubber;
   #drawExplore;
-  #drawHint;
   #follow = followerOf((id) => this.#picture.figures[id]);
 
   /** @param {DecodedFilm} film @param {Run} run @param {RunLinks} links @param {Parts} parts */
-  constructor(film, run, links, { painters, startCover, startGuess, hintOf, RuleView }) {
+  constructor(film, run, links, { painters, startCover, startGuess, RuleView }) {
     this.#run = run;
     this.#picture = new Picture(film, run, painters, () => this.#drawPicture());
     this.#rule = RuleView && new RuleView(film, run, () => this.draw());
     this.#guess = startGuess?.(film, run);
     this.#drawCover = startCover?.(film, run);
-    this.#drawHint = hintOf?.();
     this.#drawScrubber = scrubberOf(run);
     this.#drawExplore = exploreOf(film, run);
 
@@ -112,7 +110,6 @@ export class Page {
     this.#guess?.draw();
     this.#drawScrubber();
     this.#runButtons.draw();
-    this.#drawHint?.(hasBegun);
     this.#forwardButton.draw({ hasBegun, awaitsClick: () => this.#awaitsClick() });
   }
 

@@ -3,7 +3,6 @@
  * `crates/generator/src/page/slide/baked.rs` decides which of them a page gets.
  *
  * @import { Guess } from "../slide/guess.js"
- * @import { hintOf } from "../slide/hint.js"
  * @import { startSummary } from "../reader/summary.js"
  * @import { DecodedFilm } from "./film.js"
  * @import { Painter } from "./picture.js"
@@ -14,7 +13,6 @@
  * @property {((svg: SVGSVGElement, figures: SVGElement[]) => Painter)[]} painters
  * @property {(film: DecodedFilm, run: Run) => () => void} [startCover] returns what draws it
  * @property {(film: DecodedFilm, run: Run) => Guess} [startGuess]
- * @property {typeof hintOf} [hintOf]
  * @property {typeof startSummary} [startSummary]
  * @property {typeof RuleView} [RuleView]
  */

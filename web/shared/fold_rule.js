@@ -9,7 +9,7 @@ const STEPS = ["without-untried", "medium", "folded", "small", "tight", "only-re
 const LAST_RESORTS = ["without-results", "only-last", "smaller", "smallest"];
 
 /**
- * Returns whether that has taken small type, and whether it has taken a last resort.
+ * Returns whether that has taken small type.
  * @param {HTMLElement} card
  */
 export function foldRule(card) {
@@ -20,5 +20,5 @@ export function foldRule(card) {
     card.classList.add(step);
     taken.push(step);
   }
-  return { isSmall: taken.includes("small"), needsLastResort: taken.length > STEPS.length };
+  return taken.includes("small");
 }

@@ -78,7 +78,7 @@ export function startCommands(run, links, { canReset, isRuleOpen }) {
       // The menu covers the place where the answer appears.
       find("#menu").hidePopover();
       DO.rule();
-      if (isRuleOpen()) find("main > #rule")?.scrollIntoView({ block: "center" });
+      if (isRuleOpen()) find("#rule")?.scrollIntoView({ block: "center" });
     },
   });
   KEYS.splice(

@@ -713,11 +713,11 @@ pub async fn callout_is_edited_at_its_sentence(browser: &mut Browser) {
     add_callout(editor, "client 1", "has").await;
     // The slide shows a callout only at the end of its sentence.
     editor
-        .wait_for_slide_text("main > .stage .callout", "has")
+        .wait_for_slide_text("main > figure > .stage .callout", "has")
         .await;
     editor.type_text(" it").await;
     editor
-        .wait_for_slide_text("main > .stage .callout", "has it")
+        .wait_for_slide_text("main > figure > .stage .callout", "has it")
         .await;
     let expected = SCENES.replace(
         "reply\" }",
@@ -727,7 +727,7 @@ pub async fn callout_is_edited_at_its_sentence(browser: &mut Browser) {
 
     editor.click_on(&format!("{CALLOUTS} .entry button")).await;
     editor
-        .wait_for_slide_count("main > .stage .callout", 0)
+        .wait_for_slide_count("main > figure > .stage .callout", 0)
         .await;
     assert_eq!(read_saved(editor, &watched, "scenes.toml").await, SCENES);
     close_editor(editor, &watched).await;

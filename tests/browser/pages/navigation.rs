@@ -111,7 +111,7 @@ async fn assert_page_is_complete(browser: &Browser, rows: &[SlideRow], index: us
                reset: document.querySelector('[data-do=reset]')?.disabled === false,
                lang: document.documentElement.lang, heading: document.querySelector('h1:not(.asks), .asks > span:last-child').textContent,
                headings: document.querySelectorAll('h1').length,
-               stages: document.querySelectorAll('main > svg.stage').length,
+               stages: document.querySelectorAll('main > figure > svg.stage').length,
                status: document.querySelectorAll('main [role=status]').length,
                loaded: performance.getEntriesByType('resource').length,
                fits: document.documentElement.scrollWidth <= innerWidth }; })()",

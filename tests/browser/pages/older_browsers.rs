@@ -104,7 +104,7 @@ pub async fn panel_is_beside_the_picture_in_an_older_browser(browser: &mut Brows
     browser.find_element("html[data-ready]").await;
     browser.click("[data-do=explore]").await;
     let is_beside = "(([picture, panel]) => panel.width > 0 && picture.right <= panel.left)(
-        ['main > .stage', '#explore'].map((part) => document.querySelector(part).getBoundingClientRect()))";
+        ['main > figure > .stage', '#explore'].map((part) => document.querySelector(part).getBoundingClientRect()))";
     browser.wait_for(is_beside).await;
 }
 

@@ -152,7 +152,7 @@ pub async fn phone_shows_all_of_a_paxos_slide(browser: &mut Browser) {
         for _ in 0..6 {
             browser.advance_clock(2500).await;
             // A sentence of three lines comes first. The page then scrolls to the instruction.
-            let parts = "main > .stage [data-role=learner] .boxed, [role=status], \
+            let parts = "main > figure > .stage [data-role=learner] .boxed, [role=status], \
                 .under:not([data-overflows]) .instruction small";
             browser.wait_for(&are_in_view(parts)).await;
         }

@@ -5,7 +5,7 @@ use support::browser::engine::Browser;
 
 /// Waits for a condition, in which `boxes` lists the areas of the visible elements of a selector.
 async fn expect_in_picture(browser: &Browser, condition: &str) {
-    let boxes = "(selector) => [...document.querySelectorAll('main > .stage ' + selector)]
+    let boxes = "(selector) => [...document.querySelectorAll('main > figure > .stage ' + selector)]
         .filter((element) => getComputedStyle(element).visibility === 'visible')
         .map((element) => element.getBoundingClientRect()).filter((box) => box.width)";
     let script = format!("((boxes) => {condition})({boxes})");

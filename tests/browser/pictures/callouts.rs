@@ -5,7 +5,7 @@ use crate::pictures::shapes::map_elements;
 use serde_json::json;
 use support::browser::engine::Browser;
 
-const CALLOUTS: &str = "main > .stage .callout";
+const CALLOUTS: &str = "main > figure > .stage .callout";
 
 /// The opening picture and each sentence have their own, and free play has none.
 pub async fn callout_comes_and_goes_with_its_sentence(browser: &mut Browser) {

@@ -80,7 +80,10 @@ pub async fn grid_follows_the_run(browser: &mut Browser) {
 pub async fn overwritten_entry_stands_before_its_successor(browser: &mut Browser) {
     browser.set_viewport(1366, 650).await;
     open_scene(browser, "raft/behind", 6).await;
-    let (old, label) = ("main > .stage .overwritten", "it.parentNode.textContent");
+    let (old, label) = (
+        "main > figure > .stage .overwritten",
+        "it.parentNode.textContent",
+    );
     assert_eq!(map_elements(browser, old, label).await, json!(["z→x"]));
 
     go_to_beat(browser, 1).await;
@@ -91,7 +94,7 @@ pub async fn overwritten_entry_stands_before_its_successor(browser: &mut Browser
 pub async fn legend_is_whole_on_a_phone(browser: &mut Browser) {
     browser.set_viewport(390, 664).await;
     open_scene(browser, "replicated-log/stable", 1).await;
-    let is_whole = "[...document.querySelectorAll('main > .stage .legend text')]
+    let is_whole = "[...document.querySelectorAll('main > figure > .stage .legend text')]
         .filter((text) => text.getBoundingClientRect().width)
         .map((text) => text.getBoundingClientRect().bottom
             <= text.ownerSVGElement.getBoundingClientRect().bottom + 1)";
@@ -103,6 +106,6 @@ pub async fn isolated_leader_keeps_its_word(browser: &mut Browser) {
     open_simulator(browser, "6500i0.6500i1", 6600).await;
     let words = "[...it.querySelectorAll('.tag')]
         .filter((tag) => tag.getBoundingClientRect().width).map((tag) => tag.textContent)";
-    let words = map_elements(browser, "main > .stage .figure.isolated", words).await;
+    let words = map_elements(browser, "main > figure > .stage .figure.isolated", words).await;
     assert_eq!(words, json!([["isolated", "leader"], ["isolated"]]));
 }

@@ -18,7 +18,12 @@ pub async fn sentence_leaves_its_cause_and_its_change(browser: &mut Browser) {
     assert_eq!(raised[0], json!([false, false, true, false, false]));
     let receding = map_elements(browser, ".figure.recedes", "it.dataset.actor").await;
     assert_eq!(receding, json!([]), "among so few, nobody has to fade");
-    assert_eq!(browser.text_content("main > .stage .replaced").await, "50→");
+    assert_eq!(
+        browser
+            .text_content("main > figure > .stage .replaced")
+            .await,
+        "50→"
+    );
     let arrived = map_elements(browser, ".trail[data-course=arrived]", "it.dataset.between").await;
     assert_eq!(arrived, json!(["client 2, replica 1"]));
 }
@@ -28,7 +33,7 @@ async fn paints_of(browser: &Browser, actors: &str) -> Vec<String> {
     browser
         .wait_for("!document.getAnimations().some((it) => it.transitionProperty)")
         .await;
-    let shapes = format!("main > .stage {actors} .shape:not(.drains)");
+    let shapes = format!("main > figure > .stage {actors} .shape:not(.drains)");
     let paint = "((style) => `${style.fill} ${style.fillOpacity}`)(getComputedStyle(it))";
     let paints = map_elements(browser, &shapes, paint).await;
     let mut paints: Vec<String> = serde_json::from_value(paints).expect("they are strings");
@@ -80,7 +85,7 @@ pub async fn wires_fade_only_during_a_step(browser: &mut Browser) {
         let has_opacity = format!(
             "((wires) => wires.length > 0 && \
              wires.every((wire) => getComputedStyle(wire).opacity === '{opacity}'))\
-             ([...document.querySelectorAll('main > .stage .wide .stays:not(.busy, .cut)')])"
+             ([...document.querySelectorAll('main > figure > .stage .wide .stays:not(.busy, .cut)')])"
         );
         browser.wait_for(&has_opacity).await;
     }
@@ -96,7 +101,7 @@ pub async fn raised_rows_follow_the_cast(browser: &mut Browser) {
         .some((row) => row.left < middleX && middleX < row.right &&
           row.top < middleY && middleY < row.bottom) ? it.dataset.actor : '';
     }";
-    let mut raised = map_elements(browser, "main > .stage [data-actor]", is_raised).await;
+    let mut raised = map_elements(browser, "main > figure > .stage [data-actor]", is_raised).await;
     raised
         .as_array_mut()
         .expect("it is a list")
@@ -180,11 +185,11 @@ pub async fn outline_joins_actors_of_several_roles(browser: &mut Browser) {
     open_at_beat(browser, &deck, 1, 1).await;
     let is_inside = "{
       const { x, y } = new DOMPoint().matrixTransform(it.getScreenCTM());
-      return [...document.querySelectorAll('main > .stage .member-halo')]
+      return [...document.querySelectorAll('main > figure > .stage .member-halo')]
         .map((halo) => halo.getBoundingClientRect())
         .some((halo) => halo.left < x && x < halo.right && halo.top < y && y < halo.bottom);
     }";
-    let are_inside = map_elements(browser, "main > .stage .badge", is_inside).await;
+    let are_inside = map_elements(browser, "main > figure > .stage .badge", is_inside).await;
     assert_eq!(are_inside, json!([false, true, true]));
 }
 
@@ -197,7 +202,7 @@ pub async fn refusal_to_a_hidden_role_stays_with_its_reason(browser: &mut Browse
     open_at_beat(browser, &deck, 1, 1).await;
     let arrows = map_elements(browser, ".trail.refusal", "it.dataset.between").await;
     assert_eq!(arrows, json!(["head 1, client 1"]));
-    let reason = browser.text_content("main > .stage .why").await;
+    let reason = browser.text_content("main > figure > .stage .why").await;
     assert!(reason.contains("< version"), "{reason}");
 }
 
@@ -211,7 +216,7 @@ pub async fn refusal_has_a_reason_after_its_arrival(browser: &mut Browser) {
     let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
     let deck = build_with_protocols(&name, slides, scenes, &[("p", &protocol)], &[]);
     open_at_beat(browser, &deck, 1, 1).await;
-    let reason = browser.text_content("main > .stage .why").await;
+    let reason = browser.text_content("main > figure > .stage .why").await;
     assert!(reason.contains("< version"), "{reason}");
 }
 
@@ -230,14 +235,14 @@ pub async fn wrapped_hebrew_label_ends_on_the_left(browser: &mut Browser) {
     browser.set_viewport(1280, 720).await;
     open_at_beat(browser, &deck, 1, 1).await;
     let is_left = "it.getExtentOfChar(it.textContent.indexOf('!')).x < 0";
-    let are_left = map_elements(browser, "main > .stage .pill text + text", is_left).await;
+    let are_left = map_elements(browser, "main > figure > .stage .pill text + text", is_left).await;
     assert_eq!(are_left, json!([true]));
 }
 
 /// Two short answers leave the picture as high as on a slide without any.
 pub async fn two_answers_take_no_room_from_the_picture(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
-    let height = "document.querySelector('main > .stage').getBoundingClientRect().height";
+    let height = "document.querySelector('main > figure > .stage').getBoundingClientRect().height";
     let mut heights = Vec::new();
     let guess = "guess = [{ say = \"Yes\", right = true }, { say = \"No\" }]";
     for (n_answers, keys) in [(0, ""), (2, guess)] {
@@ -255,11 +260,11 @@ pub async fn names_of_single_actors_are_out_of_the_way(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
     open_scene(browser, "paxos/elected", 1).await;
     let is_clear = "{
-      const trails = [...document.querySelectorAll('main > .stage .trail .behind')];
+      const trails = [...document.querySelectorAll('main > figure > .stage .trail .behind')];
       const { bottom } = it.getBoundingClientRect();
       return trails.length > 0 && trails.every((trail) => trail.getBoundingClientRect().top > bottom);
     }";
-    let are_clear = map_elements(browser, "main > .stage .roles text", is_clear).await;
+    let are_clear = map_elements(browser, "main > figure > .stage .roles text", is_clear).await;
     assert_eq!(are_clear, json!([true, true, true, true]));
 }
 
@@ -268,7 +273,7 @@ pub async fn names_of_single_actors_are_out_of_the_way(browser: &mut Browser) {
 pub async fn answers_stand_below_the_text(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
     let places = "(() => {
-      const [text, answers, picture] = ['[role=status]', '.guess', 'main > .stage']
+      const [text, answers, picture] = ['[role=status]', '.guess', 'main > figure > .stage']
         .map((it) => document.querySelector(it).getBoundingClientRect());
       return [text.bottom <= answers.top, Math.round(picture.top), Math.round(picture.bottom)];
     })()";
@@ -307,25 +312,35 @@ pub async fn majorities_are_outlined_and_overlap(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
     open_scene(browser, "paxos/large", 3).await;
     // Both proposers have a majority, but this sentence is only about the second.
-    let labels = map_elements(browser, "main > .stage .set-label", "it.textContent").await;
+    let labels = map_elements(
+        browser,
+        "main > figure > .stage .set-label",
+        "it.textContent",
+    )
+    .await;
     assert_eq!(labels, json!(["promises"]));
 
     go_to_beat(browser, 4).await;
     assert_eq!(
-        map_elements(browser, "main > .stage .set", "1").await,
+        map_elements(browser, "main > figure > .stage .set", "1").await,
         json!([1, 1])
     );
     let level_with = "{
       const own = it.getBoundingClientRect();
-      return [...document.querySelectorAll('main > .stage [data-role=acceptor]')].filter((actor) => {
+      return [...document.querySelectorAll('main > figure > .stage [data-role=acceptor]')].filter((actor) => {
         const { top, bottom } = actor.querySelector('.boxed').getBoundingClientRect();
         return top < own.bottom && own.top < bottom;
       }).map((actor) => actor.dataset.actor.at(-1)).join('');
     }";
-    let members = map_elements(browser, "main > .stage .set .bracket", level_with).await;
+    let members = map_elements(browser, "main > figure > .stage .set .bracket", level_with).await;
     assert_eq!(members, json!(["12", "23"]));
-    let labels = map_elements(browser, "main > .stage .set-label", "it.textContent").await;
-    let labelled = map_elements(browser, "main > .stage .set-label", level_with).await;
+    let labels = map_elements(
+        browser,
+        "main > figure > .stage .set-label",
+        "it.textContent",
+    )
+    .await;
+    let labelled = map_elements(browser, "main > figure > .stage .set-label", level_with).await;
     assert_eq!([&labels[0], &labelled[0]], ["in both", "2"]);
 
     go_to_beat(browser, 6).await;
@@ -354,7 +369,7 @@ pub async fn lanes_stay_in_place_and_within_the_margins(browser: &mut Browser) {
     browser.resize_window(1400, 900).await;
     let edges = "(() => {
       const margin = document.querySelector('h1').getBoundingClientRect();
-      const lanes = [...document.querySelectorAll('main > .stage .boxed')]
+      const lanes = [...document.querySelectorAll('main > figure > .stage .boxed')]
         .map((it) => it.getBoundingClientRect());
       const gaps = [lanes[0].left - margin.left, margin.right - lanes.at(-1).right];
       return [gaps.every((it) => it > -12), lanes.map((it) => Math.round(it.left))];
@@ -373,7 +388,7 @@ pub async fn lanes_stay_in_place_and_within_the_margins(browser: &mut Browser) {
 pub async fn bands_line_up(browser: &mut Browser) {
     browser.resize_window(820, 1100).await;
     open_scene(browser, "paxos/large", 2).await;
-    let firsts = r#"main > .stage [data-actor$="r 1"] .boxed"#;
+    let firsts = r#"main > figure > .stage [data-actor$="r 1"] .boxed"#;
     let xs = map_elements(
         browser,
         firsts,
@@ -387,7 +402,7 @@ pub async fn bands_line_up(browser: &mut Browser) {
     );
 
     let end = "Math.round(it.getPointAtLength(it.getTotalLength()).x)";
-    let ends = map_elements(browser, "main > .stage .trail .behind", end).await;
+    let ends = map_elements(browser, "main > figure > .stage .trail .behind", end).await;
     let [first, second] = [0, 1].map(|it| ends[it].as_i64().expect("it is a number"));
     assert!(first.abs_diff(second) > 12, "{ends}");
 
@@ -401,14 +416,15 @@ pub async fn tags_and_labels_keep_clear_of_a_circle(browser: &mut Browser) {
     open_scene(browser, "raft/split", 2).await;
     let is_clear = "{
       const own = it.getBoundingClientRect();
-      return [...document.querySelectorAll('main > .stage .boxed')]
+      return [...document.querySelectorAll('main > figure > .stage .boxed')]
         .map((card) => card.getBoundingClientRect())
         .every((card) => own.right < card.left || card.right < own.left ||
           own.bottom < card.top || card.bottom < own.top);
     }";
     for width in [500, 1400] {
         browser.resize_window(width, 900).await;
-        let are_clear = map_elements(browser, "main > .stage .set-label text", is_clear).await;
+        let are_clear =
+            map_elements(browser, "main > figure > .stage .set-label text", is_clear).await;
         let are_clear = are_clear.as_array().expect("it is a list");
         assert!(
             are_clear.len() >= 2 && !are_clear.contains(&json!(false)),
@@ -427,7 +443,7 @@ pub async fn entries_and_questions_are_spelled_out(browser: &mut Browser) {
     browser.resize_window(1400, 900).await;
     open_scene(browser, "raft/unchecked", 3).await;
     let lines = "[...it.querySelectorAll('text')].map((line) => line.textContent).join(', ')";
-    let provisional = "main > .stage .wide .grid-row .provisional";
+    let provisional = "main > figure > .stage .wide .grid-row .provisional";
     let entries = map_elements(browser, provisional, lines).await;
     assert_eq!(entries, json!(["y, term 2"]));
 
@@ -453,8 +469,8 @@ pub async fn callouts_of_neighbours_do_not_change_places(browser: &mut Browser) 
     browser.set_viewport(390, 664).await;
     open_at_beat(browser, &deck, 1, 1).await;
     let left = "it.getBoundingClientRect().left";
-    let second = map_elements(browser, "main > .stage .callout.bad .plate", left).await;
-    let third = map_elements(browser, "main > .stage .callout.good .plate", left).await;
+    let second = map_elements(browser, "main > figure > .stage .callout.bad .plate", left).await;
+    let third = map_elements(browser, "main > figure > .stage .callout.good .plate", left).await;
     assert!(
         second[0].is_number() && second[0].as_f64() < third[0].as_f64(),
         "{second} {third}"

@@ -11,7 +11,8 @@ use support::browser::engine::Browser;
 pub async fn busy_run_has_few_labels_and_counts_on_the_cards(browser: &mut Browser) {
     browser.set_viewport(1280, 720).await;
     open_scene(browser, "paxos/automatic", 0).await;
-    let cards = async || map_elements(browser, "main > .stage .boxed", "it.outerHTML").await;
+    let cards =
+        async || map_elements(browser, "main > figure > .stage .boxed", "it.outerHTML").await;
     let before = cards().await;
     assert_eq!(before.as_array().map(Vec::len), Some(11));
     browser.click("[data-actor='client 2'] .initial").await;
@@ -30,7 +31,8 @@ pub async fn busy_run_has_few_labels_and_counts_on_the_cards(browser: &mut Brows
     assert_eq!(browser.eval(named).await, true);
 
     browser.click("[data-do=play]").await;
-    let has_one = "!!document.querySelector('main > .stage [data-role=proposer] .dots .filled')";
+    let has_one =
+        "!!document.querySelector('main > figure > .stage [data-role=proposer] .dots .filled')";
     browser.play_until(has_one).await;
     assert_eq!(cards().await, before);
 }
@@ -41,7 +43,7 @@ pub async fn reason_is_on_the_refusal_of_the_sentence(browser: &mut Browser) {
     open_scene(browser, "paxos/automatic", 0).await;
     let is_at_its_actor = "(() => {
       const said = document.querySelector('[role=status]').textContent.match(/Acceptor (.) refuses/);
-      const message = document.querySelector('main > .stage .why')?.closest('[data-from]');
+      const message = document.querySelector('main > figure > .stage .why')?.closest('[data-from]');
       const toneOf = (token) => getComputedStyle(token).getPropertyValue('--tone');
       const others = [...document.querySelectorAll('.refusal.without-arrow')];
       return said && message && message.dataset.from === `acceptor ${said[1]}` &&
@@ -98,7 +100,12 @@ pub async fn waiting_messages_stay_in_their_slots(browser: &mut Browser) {
             .wait_for(&format!("!document.querySelector(\"{chosen}\")"))
             .await;
         let promised = "it.querySelector('[data-register=promised]').dataset.value";
-        let promised = map_elements(browser, "main > .stage [data-role=acceptor]", promised).await;
+        let promised = map_elements(
+            browser,
+            "main > figure > .stage [data-role=acceptor]",
+            promised,
+        )
+        .await;
         assert_eq!(promised, json!(["0", "1", "0"]));
 
         let after = list_queued(browser).await;
@@ -136,7 +143,7 @@ pub async fn button_crashes_whoever_leads(browser: &mut Browser) {
             .await;
         let name = map_elements(browser, leader, "it.dataset.actor").await[0].clone();
         browser.click(".buttons button").await;
-        let dead = "[...document.querySelectorAll('main > .stage .dead[data-actor]')]";
+        let dead = "[...document.querySelectorAll('main > figure > .stage .dead[data-actor]')]";
         let has_crashed = format!("{dead}.some((it) => it.dataset.actor === {name})");
         browser
             .wait_for(&format!("{has_crashed} && {dead}.length === {n_dead}"))
@@ -179,6 +186,6 @@ pub async fn middle_of_a_small_actor_is_its_own(browser: &mut Browser) {
       const { x, y, width, height } = it.querySelector('.initial').getBoundingClientRect();
       return it.contains(document.elementFromPoint(x + width / 2, y + height / 2));
     }";
-    let are_hit = map_elements(browser, "main > .stage [data-actor]", is_hit).await;
+    let are_hit = map_elements(browser, "main > figure > .stage [data-actor]", is_hit).await;
     assert_eq!(are_hit, json!([true, true, true, true, true]));
 }

@@ -242,7 +242,7 @@ fn build_casts_deck(name: &str) -> (std::path::PathBuf, u32) {
 /// A zoom of 200 % halves the window, and doubles its pixels.
 pub async fn zooming_enlarges_the_text_of_a_picture(browser: &mut Browser) {
     let size = "((it) => parseFloat(getComputedStyle(it).fontSize) * it.getScreenCTM().a * \
-        devicePixelRatio)(document.querySelector('main > .stage .figure > .value text'))";
+        devicePixelRatio)(document.querySelector('main > figure > .stage .figure > .value text'))";
     for slide in [1, 14, 23] {
         browser
             .open(&slide_url(browser.bank_deck_dir(), slide))

@@ -44,11 +44,16 @@ fn build_deck(browser: &Browser, test: &str, scenes: &str) -> PathBuf {
 
 /// Lists the values of the client and the servers, the routes with arrows, and the callouts.
 async fn read_picture(browser: &Browser) -> Value {
-    let values = map_elements(browser, "main > .stage [data-value]", "it.dataset.value").await;
+    let values = map_elements(
+        browser,
+        "main > figure > .stage [data-value]",
+        "it.dataset.value",
+    )
+    .await;
     let route = "`${it.dataset.between} ${it.dataset.course}`";
-    let mut arrows = map_elements(browser, "main > .stage .trail", route).await;
+    let mut arrows = map_elements(browser, "main > figure > .stage .trail", route).await;
     (arrows.as_array_mut().expect("it is a list")).sort_by_key(Value::to_string);
-    let callouts = map_elements(browser, "main > .stage .callout", "it.textContent").await;
+    let callouts = map_elements(browser, "main > figure > .stage .callout", "it.textContent").await;
     json!([values, arrows, callouts])
 }
 
@@ -68,7 +73,7 @@ pub async fn slide_opens_on_its_preview(browser: &mut Browser) {
     let deck = build_deck(browser, "preview", SCENES);
     browser.open(&slide_url(&deck, 1)).await;
     browser.wait_for_slide(1).await;
-    let has_callout = "!!document.querySelector('main > .stage .callout')";
+    let has_callout = "!!document.querySelector('main > figure > .stage .callout')";
     browser.wait_for(has_callout).await;
     let arrows = ["client 1, server 1 arrived", "client 1, server 2 arrived"];
     let preview = json!([["0", "1", "1"], arrows, ["has it"]]);
@@ -147,7 +152,7 @@ pub async fn resting_arrows_end_apart(browser: &mut Browser) {
     let deck = build_deck(browser, "apart", &scenes);
     open_at_beat(browser, &deck, 1, 3).await;
     let heights = "[0, it.getTotalLength()].map((at) => Math.round(it.getPointAtLength(at).y))";
-    let heights = map_elements(browser, "main > .stage .trail .behind", heights).await;
+    let heights = map_elements(browser, "main > figure > .stage .trail .behind", heights).await;
     let [first, second] = [0, 1].map(|it| heights[it][1].as_i64().expect("it is a number"));
     assert!((16..60).contains(&first.abs_diff(second)), "{heights}");
     let is_in_order = (heights[0][0].as_i64() < heights[1][0].as_i64()) == (first < second);

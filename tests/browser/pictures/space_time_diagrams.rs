@@ -10,7 +10,7 @@ use support::browser::engine::Browser;
 
 /// A function that serialises the shapes and texts of a document's diagram, once for each layout.
 const SERIALIZE_DIAGRAMS: &str = "((of) => \
-    [...of.querySelectorAll('main > .stage .history')].map((group) => \
+    [...of.querySelectorAll('main > figure > .stage .history')].map((group) => \
     [...group.querySelectorAll('path, circle, text')].map((one) => \
     one.tagName + ' ' + ['d', 'cx', 'cy', 'x', 'y'].map((name) => one.getAttribute(name) || '') \
     .join(' ') + ' ' + one.textContent.trim()).join('\\n')))";

@@ -20,7 +20,7 @@ const BAKED_SLIDES: [u32; 15] = [1, 2, 3, 4, 5, 6, 7, 14, 15, 16, 17, 18, 19, 20
 
 /// What a slide says to the eye and to a screen reader.
 const TEXTS: &str = "[document.querySelector('[role=status]').textContent, \
-    ...[...document.querySelectorAll('main > .stage [data-actor]')].map((actor) => actor.ariaLabel)]";
+    ...[...document.querySelectorAll('main > figure > .stage [data-actor]')].map((actor) => actor.ariaLabel)]";
 
 /// The rule, as far as it is visible.
 const RULE: &str = "document.querySelector('#rule .rule').innerText";

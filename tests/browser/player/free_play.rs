@@ -30,7 +30,7 @@ pub async fn clicks_run_to_their_end_and_say_so(browser: &mut Browser) {
         (7, &["client 2"], "balance", "50 50 50", "Nobody is served"),
     ] {
         open(browser, state).await;
-        let is_checked = "[...document.querySelectorAll('main > .stage .check-mark > g')]
+        let is_checked = "[...document.querySelectorAll('main > figure > .stage .check-mark > g')]
           .some((mark) => getComputedStyle(mark).opacity === '1')";
         assert_eq!(browser.eval(is_checked).await, false, "slide {state}");
         click_each(browser, clicks, 12_000).await;
@@ -288,7 +288,7 @@ pub async fn caption_of_a_story_goes_in_the_readers_run(browser: &mut Browser) {
 /// Both players write the deck's name for `none`, and the number that a label treats as that.
 pub async fn empty_registers_show_null_and_minus_one(browser: &mut Browser) {
     let muted =
-        "[...document.querySelectorAll('main > .stage [data-actor=\"acceptor 1\"] .nothing text')]
+        "[...document.querySelectorAll('main > figure > .stage [data-actor=\"acceptor 1\"] .nothing text')]
         .map((it) => it.textContent).join(' ')";
     open(browser, 16).await;
     assert_eq!(browser.eval(muted).await, "−1 null");
@@ -300,7 +300,7 @@ pub async fn empty_registers_show_null_and_minus_one(browser: &mut Browser) {
 
 /// A paused run may have a refusal on its way that is not the one with the label.
 pub async fn reason_for_a_refusal_stays_at_its_acceptor(browser: &mut Browser) {
-    let distances = "[...document.querySelectorAll('main > .stage .reason > text:last-child')].map((text) => {
+    let distances = "[...document.querySelectorAll('main > figure > .stage .reason > text:last-child')].map((text) => {
         const card = document.querySelector('.decisive').closest('[data-actor]').querySelector('.boxed');
         const [a, b] = [text, card].map((it) => it.getBoundingClientRect());
         return Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom);
@@ -345,7 +345,7 @@ pub async fn long_caption_neither_covers_nor_moves_the_picture(browser: &mut Bro
         .map((name) => document.querySelector(name).getBoundingClientRect()))";
     // The picture is laid out low, so its height does not say whether it can be read.
     let is_legible = "((sizes) => sizes.length > 0 && sizes.every((size) => size >= 12))(
-        [...document.querySelectorAll('main > .stage .figure text')]
+        [...document.querySelectorAll('main > figure > .stage .figure text')]
         .filter((it) => it.getBoundingClientRect().width > 0)
         .map((it) => parseFloat(getComputedStyle(it).fontSize) * it.getScreenCTM().a))";
 
@@ -368,7 +368,7 @@ pub async fn long_caption_neither_covers_nor_moves_the_picture(browser: &mut Bro
 pub async fn label_of_an_overlap_is_never_above_a_neighbour(browser: &mut Browser) {
     let are_in_line = "[...document.querySelectorAll('.set-label')]
         .filter((it) => it.textContent === 'in both')
-        .map((it) => [it, document.querySelector('main > .stage [data-actor=\"acceptor 2\"] .boxed')].map((it) => it.getBoundingClientRect()))
+        .map((it) => [it, document.querySelector('main > figure > .stage [data-actor=\"acceptor 2\"] .boxed')].map((it) => it.getBoundingClientRect()))
         .map(([a, b]) => (a.left < b.right && b.left < a.right) || (a.top < b.bottom && b.top < a.bottom))";
     for (width, height) in [(1280, 720), (820, 1180)] {
         browser.set_viewport(width, height).await;

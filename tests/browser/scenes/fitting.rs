@@ -6,7 +6,7 @@ use support::browser::engine::Browser;
 const TEXT_FITS: &str = "(({ scrollHeight, clientHeight }) => scrollHeight <= clientHeight + 3)\
     (document.querySelector('.said'))";
 const PICTURE_HEIGHT: &str =
-    "Math.round(document.querySelector('main > .stage').getBoundingClientRect().height)";
+    "Math.round(document.querySelector('main > figure > .stage').getBoundingClientRect().height)";
 
 async fn open_page(browser: &Browser, lesson: &str, page: u32, fragment: &str) {
     let folder = lesson_output_dir(lesson, browser.needs_error_listener());

@@ -12,7 +12,6 @@ import { find } from "../../shared/make.js";
 import { word } from "../../shared/words.js";
 import { plainText, writtenSentence } from "../caption.js";
 import { startCommands } from "../../slide/commands.js";
-import { hintOf } from "../../slide/hint.js";
 import { PictureInput } from "../input.js";
 import { closeMenu } from "../menu.js";
 import { ForwardButton } from "../../slide/controls/forward_button.js";
@@ -22,7 +21,6 @@ import { scrubberOf } from "../../slide/controls/scrubber.js";
 
 export class Controls {
   #context;
-  #drawHint = hintOf();
   #drawScrubber;
   #runButtons;
   #forwardButton;
@@ -63,7 +61,6 @@ export class Controls {
     this.#drawScrubber();
     const isLost = game.remarks.length > 0;
     this.#runButtons.draw({ isLost, offersLink: isHomework || run.isWon() });
-    this.#drawHint(hasBegun);
     this.#forwardButton.draw({
       hasBegun,
       awaitsClick: () => isHomework || (line.asks.awaitsClick && (run.isOwn() || hasInstructions)),

@@ -3,7 +3,7 @@ import { boxOf, find, findAll } from "../../shared/make.js";
 import { setData, shape } from "./shape.js";
 
 /** @type {(actor: { written: string }) => SVGElement} */
-export const figureOf = ({ written }) => find(`main > .stage [data-actor="${written}"]`);
+export const figureOf = ({ written }) => find(`main > figure > .stage [data-actor="${written}"]`);
 
 /**
  * Adds the ▶, which the style sheet shows when it applies. A ring alone does not say that it is for

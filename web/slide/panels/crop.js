@@ -12,7 +12,7 @@ const MARGIN = 0.008;
 
 /** The roles that the picture shows. @returns {string[]} */
 const listRoles = () =>
-  [...new Set(findAll("main > .stage [data-actor]:not(.offstage)").map((it) => it.dataset.role))];
+  [...new Set(findAll("main > figure > .stage [data-actor]:not(.offstage)").map((it) => it.dataset.role))];
 
 export const hasManyLanes = () =>
   !!find(".stage .shapes") && !find(".stage :is(.history, [data-diagram])") &&
@@ -27,7 +27,7 @@ function measureLanes() {
   const panels = findAll(".stage :is(.area, .ground, .lift)")
     .map(boxOf);
   return listRoles().map((role) => {
-    const shapes = findAll(`main > .stage [data-role="${role}"] .shape`)
+    const shapes = findAll(`main > figure > .stage [data-role="${role}"] .shape`)
       .map(boxOf);
     const isBehind = (/** @type {DOMRect} */ { left, right }) =>
       shapes.some((it) => left < it.right && it.left < right);
@@ -45,7 +45,7 @@ function measureLanes() {
 function widenToWholeTexts(left, right) {
   const whole = boxOf(find("svg.stage"));
   const widened = { left, right };
-  for (const text of findAll("main > .stage text")) {
+  for (const text of findAll("main > figure > .stage text")) {
     const box = boxOf(text);
     const [start, end] = [box.left, box.right].map((x) => (x - whole.left) / whole.width);
     if (start < left && end > left) widened.left = Math.min(widened.left, start - MARGIN);

@@ -18,7 +18,7 @@ export class RulePanel {
   #card;
   #hasManyLanes = hasManyLanes();
   /** The classes by which the style sheet makes room for it, and whether each applies. */
-  #arrangement = { ruled: false, cropped: false, "wide-rule": false, "long-rule": false };
+  #arrangement = { ruled: false, cropped: false, "wide-rule": false };
   #opener = button("rule", word("rule"));
 
   /**
@@ -58,7 +58,7 @@ export class RulePanel {
    * @type {<T>(rules: T[], show: (rule: T) => void) => void}
    */
   chooseSize(rules, show) {
-    this.#arrange({ "wide-rule": false, "long-rule": false });
+    this.#arrange({ "wide-rule": false });
     for (const rule of rules) {
       show(rule);
       this.#fold();
@@ -74,14 +74,10 @@ export class RulePanel {
     if (this.#arrangement.cropped) cropTo(figures);
   }
 
-  /** A long rule takes room from the picture, and then also from the text. */
+  /** A long rule takes room from the picture. */
   #fold() {
-    if (!foldRule(this.#card).isSmall) return;
-
+    if (!foldRule(this.#card)) return;
     this.#arrange({ "wide-rule": true });
-    if (!foldRule(this.#card).needsLastResort) return;
-
-    this.#arrange({ "long-rule": true });
     foldRule(this.#card);
   }
 

@@ -154,6 +154,15 @@ impl Slide {
         }
     }
 
+    /// Returns the name of its section: the title, if a headline has taken its place. May be empty.
+    pub fn section(&self) -> &Caption {
+        if self.headline.text.is_empty() {
+            &self.headline
+        } else {
+            &self.title
+        }
+    }
+
     /// Returns the heading as plain text.
     pub fn heading_text(&self) -> &str {
         &self.heading().text

@@ -191,8 +191,7 @@ impl<'a> Stage<'a> {
     /// Returns the style of any other layout, which also has to move the actors.
     fn style_to_rearrange(&self, view: &Staged) -> ArrangementStyle {
         ArrangementStyle {
-            style: stage_css::css_to_apply_layout(self.picture, &view.layout, view.footer)
-                + &stage_css::headroom_css(&view.layout, view.footer, view.headroom),
+            style: stage_css::css_to_apply_layout(self.picture, &view.layout, view.footer),
             size_min: stage_css::min_legible_size(&view.layout, view.footer),
         }
     }

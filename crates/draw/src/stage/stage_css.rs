@@ -51,15 +51,6 @@ pub(crate) fn picture_size_css(layout: &Layout, footer: i32) -> String {
     format!(".stage{{--ratio:{width}/{height};--least:{least}px}}")
 }
 
-/// Returns the CSS rule with the empty part at the top of a picture, as a share of its height. A
-/// low window puts that part out of sight.
-pub(crate) fn headroom_css(layout: &Layout, footer: i32, headroom: i32) -> String {
-    format!(
-        ".stage{{--headroom:{headroom}/{}}}",
-        layout.size().height + footer
-    )
-}
-
 /// Returns the CSS rules that align values without a colour to the right, whatever the player
 /// writes there. Where `--end` has no value, they stay centred. That takes a translation by 0,
 /// because WebKit keeps the previous transform of a text when it becomes `none`.

@@ -6,7 +6,7 @@ use crate::frame::occupied::ItemKind;
 use crate::frame::placer::Layer;
 use crate::geometry::Rect;
 use crate::layout::Layout;
-use crate::layout::bounds::{room_for_frames, used_bounds};
+use crate::layout::bounds::room_for_frames;
 use crate::layout::viewport::Viewport;
 use crate::parts::drawing::Drawing;
 use crate::parts::emphasis::{draw_lift, draw_panels};
@@ -39,8 +39,6 @@ pub(super) struct Staged {
     pub bounds: Rect,
     /// The height that notes need below that.
     pub footer: i32,
-    /// The height at its top in which neither the opening nor the story draws anything.
-    pub headroom: i32,
     /// What the page shows before any script runs.
     pub layers: Layers,
     /// What the player shows when the slide opens, after each sentence, and at any other moments.
@@ -95,10 +93,6 @@ pub(super) fn stage_picture(
 
     // The picture has the same size whether or not the page replays.
     let footer = footer_height(&frames, bounds);
-    let items = frames.iter().flat_map(|frame| &frame.occupied.items);
-    let top = items.fold(used_bounds(&layout).top(), |top, item| {
-        top.min(item.area.top())
-    });
     frames.extend(moments.more.iter().map(|frame| place(frame.into())));
 
     Staged {
@@ -107,7 +101,6 @@ pub(super) fn stage_picture(
         layout,
         bounds,
         footer,
-        headroom: (top - bounds.top()).max(0),
         layers,
         frames,
     }

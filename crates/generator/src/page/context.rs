@@ -509,9 +509,18 @@ pub(crate) struct SlideContext<'a> {
     pub onward: Option<ExitLink>,
     /// Whether the picture may be reset.
     pub reset: bool,
-    /// Whether it shows the legend for animated pictures, as the first slide with one does.
+    /// Whether it says what can be clicked in its picture.
     #[serde(rename = "hint")]
-    pub shows_legend: bool,
+    pub shows_hint: bool,
+    /// Whether it has no drawn picture, and is no cover.
+    #[serde(rename = "plain")]
+    pub is_plain: bool,
+    /// Whether its caption stands below the panel, instead of giving way to the sentences.
+    pub caption_stays: bool,
+    /// Whether it keeps room there, for that caption or for that of a neighbour.
+    pub has_lasting: bool,
+    /// Whether that caption ends in a small line, which says what to click.
+    pub instructs: bool,
     /// The picture as SVG, or the images of the caption, if there are any.
     pub stage: Option<String>,
     /// A description of the picture in words.

@@ -24,8 +24,6 @@ pub(crate) const MEDIA_SQUARE: &str =
     "(min-aspect-ratio: 19/20) and (min-width: 40rem) and (min-height: 30.01rem)";
 /// The media query for wide windows, such as projectors and laptops.
 pub const MEDIA_WIDE: &str = "(min-aspect-ratio: 29/20) and (min-height: 30.01rem)";
-/// The media query for a browser's window on a laptop, as in `style/pictured.css`.
-pub(crate) const MEDIA_LOW: &str = "(min-aspect-ratio: 2/1) and (min-height: 30.01rem)";
 /// The media query for short landscape windows, where the text is beside the picture.
 pub(crate) const MEDIA_SHORT: &str = "(max-height: 30rem) and (min-aspect-ratio: 4/3)";
 /// The media query for a computer that is zoomed to about 200 %. A picture that fitted into such a

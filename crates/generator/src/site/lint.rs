@@ -7,7 +7,7 @@
 
 use crate::page::slide::fit;
 use crate::page::slide::steps::count_text_steps;
-use crate::page::slide::text_box::TextBox;
+use crate::page::slide::text_box::is_caption_too_long;
 use crate::page::templates::built_in::DEFAULT_VALUE_COLOURS;
 use deck::Deck;
 use deck::caption::tree::{Kind, Node, Tree};
@@ -589,7 +589,7 @@ fn warn_about_long_caption(
 ) {
     let caption = &slide.caption;
     let fits = match storyboard {
-        Some(storyboard) => !TextBox::measure(deck, slide, storyboard).overflows,
+        Some(storyboard) => !is_caption_too_long(deck, slide, storyboard.scene()),
         None => fit::fits_below_headline(caption, !caption.images.figures.is_empty()),
     };
 

@@ -139,7 +139,6 @@ impl PageRenderer<'_> {
             ("replay/core", true),
             ("replay/cover", self.is_cover(index)),
             ("replay/guess", asks),
-            ("replay/hint", self.shows_legend(index)),
             ("replay/lists", any_view(|view| !view.lists.is_empty())),
             ("replay/progress", self.shows_progress(index)),
             ("replay/rule", self.has_baked_rule_view(index, scene)),

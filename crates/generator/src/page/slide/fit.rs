@@ -30,6 +30,7 @@ const FONT_SIZE_MIN: i32 = 18;
 
 /// The smallest font size of headlines, in pixels.
 pub(crate) const HEADLINE_FONT_SIZE_MIN: i32 = 34;
+const SHARED_HEADLINE_FONT_SIZE_MIN: i32 = 27;
 const HEADLINE_FONT_SIZE_MAX: i32 = 54;
 /// Headlines have a negative `letter-spacing`, which makes them about 4 % narrower.
 const HEADLINE_WIDTH_PERCENT: i32 = 96;
@@ -52,8 +53,9 @@ const ANSWER_GAP: i32 = 16;
 
 /// The width of a phone without its margins, in pixels.
 pub(crate) const PHONE_WIDTH: i32 = 362;
-/// The font size of a headline there.
-const PHONE_HEADLINE_FONT_SIZE: i32 = 18;
+/// The font sizes of a headline there.
+const PHONE_HEADLINE_FONT_SIZE_MIN: i32 = 16;
+const PHONE_HEADLINE_FONT_SIZE_MAX: i32 = 18;
 /// The font size of answers that share a row there, and what each needs besides its text.
 const PHONE_ANSWER_FONT_SIZE: i32 = 15;
 const PHONE_ANSWER_PADDING: i32 = 40;
@@ -115,11 +117,16 @@ pub(crate) fn fits_below_headline(text: &Caption, has_images: bool) -> bool {
 
 /// Returns the largest font size at which a headline fits on one line, or else the smallest, so
 /// that larger text takes no space from the picture.
-pub(crate) fn largest_fitting_headline_size(text: &str) -> i32 {
-    let width = TextWidth::measure(text);
-    let width_max = SLIDE_WIDTH * 100 / HEADLINE_WIDTH_PERCENT;
-    largest_size_where(HEADLINE_FONT_SIZE_MIN, HEADLINE_FONT_SIZE_MAX, |size| {
-        width.bold_at_size(size) <= width_max
+pub(crate) fn largest_fitting_headline_size(text: &str, width: i32) -> i32 {
+    // A headline that shares its line with the section is smaller anyway.
+    let size_min = if width < SLIDE_WIDTH {
+        SHARED_HEADLINE_FONT_SIZE_MIN
+    } else {
+        HEADLINE_FONT_SIZE_MIN
+    };
+    let text = TextWidth::measure(text);
+    largest_size_where(size_min, HEADLINE_FONT_SIZE_MAX, |size| {
+        text.bold_at_size(size) <= width * 100 / HEADLINE_WIDTH_PERCENT
     })
 }
 
@@ -137,11 +144,24 @@ pub(crate) fn largest_fitting_cover_title_size(title: &str) -> i32 {
     largest_size_where(COVER_TITLE_FONT_SIZE_MIN, COVER_TITLE_FONT_SIZE_MAX, fits)
 }
 
-/// Returns the number of lines that a slide's headline or its question takes on a phone.
-pub(crate) fn count_headline_lines_on_phone(slide: &Slide) -> usize {
-    let count =
-        |text| WordWidths::measure(text).count_wrapped_lines(PHONE_HEADLINE_FONT_SIZE, PHONE_WIDTH);
-    count(slide.heading_text()).max(count(&slide.question.text))
+/// Returns the font size of a slide's headline and its question on a phone, and their number of
+/// lines. They are a little smaller if that saves a line.
+pub(crate) fn fit_headline_on_phone(slide: &Slide) -> (i32, usize) {
+    let texts = [slide.heading_text(), &slide.question.text].map(WordWidths::measure);
+    let count_lines = |size| {
+        let width = PHONE_WIDTH * 100 / HEADLINE_WIDTH_PERCENT;
+        let [heading, question] = texts
+            .each_ref()
+            .map(|text| text.count_wrapped_lines(size, width));
+        heading.max(question)
+    };
+    let n_lines = count_lines(PHONE_HEADLINE_FONT_SIZE_MIN);
+    let size = largest_size_where(
+        PHONE_HEADLINE_FONT_SIZE_MIN,
+        PHONE_HEADLINE_FONT_SIZE_MAX,
+        |size| count_lines(size) == n_lines,
+    );
+    (size, n_lines)
 }
 
 /// Returns the largest font size at which answers fit in one row, or else the smallest.

@@ -5,6 +5,7 @@ use crate::page::renderer::PageRenderer;
 use crate::page::slide::controls::describe_message_faults;
 use crate::page::slide::text;
 use crate::page::slide::text::caption_and_standalone_images;
+use crate::page::slide::text_box::{caption_stays, find_instruction};
 use deck::code::highlight::escape_html;
 use deck::slides::Slide;
 use scene::Scene;
@@ -20,14 +21,7 @@ impl PageRenderer<'_> {
         let has_no_title = slide.heading_text().is_empty() && slide.question.text.is_empty();
         let is_pdf_page =
             text::find_backdrop(slide, scene).is_some_and(|backdrop| backdrop.overlay.is_some());
-        // With a headline, the title names the section. Without one, the title is the heading, and
-        // the empty headline stands for no section.
-        let is_section = !slide.headline.text.is_empty();
-        let section = if is_section {
-            &slide.title
-        } else {
-            &slide.headline
-        };
+        let section = slide.section();
         HeadingContext {
             section: &section.text,
             section_html: &section.html,
@@ -97,18 +91,28 @@ impl PageRenderer<'_> {
         self.is_cover(index) || index + 1 == self.deck.slides.len()
     }
 
-    /// Whether a slide shows a hint about its picture. Each one on which messages can be clicked
-    /// says so, and the first of the others that plays explains the rings. The cover does not
-    /// count, nor do stories without a protocol, in which nothing can be clicked.
-    pub(super) fn shows_legend(&self, index: usize) -> bool {
-        let has_message_hint = |index: usize| {
+    /// Whether a slide says what can be clicked. Each one on which messages can be clicked does. If
+    /// the caption has no instruction of its own, so does each whose caption leaves the place of the
+    /// sentence empty, and the first one with rings.
+    pub(super) fn shows_hint(&self, index: usize) -> bool {
+        let play_at = |index: usize| {
             let scene = self.scenes[index].filter(|scene| scene.parsed.exercise().is_none());
-            let play = scene.and_then(Scene::play)?;
-            let plays = !self.is_cover(index) && !play.is_scripted();
-            plays.then(|| describe_message_faults(play).is_some())
+            scene
+                .and_then(Scene::play)
+                .filter(|_| !self.is_cover(index))
         };
-        let is_first = || (0..index).all(|earlier| has_message_hint(earlier) != Some(false));
-        has_message_hint(index).is_some_and(|has_hint| has_hint || is_first())
+        let has_rings = |index| play_at(index).is_some_and(|play| !play.is_scripted());
+        let (slide, scene) = (&self.deck.slides[index], self.scenes[index]);
+        let Some((play, scene)) = play_at(index).zip(scene) else {
+            return false;
+        };
+        if describe_message_faults(play).is_some() {
+            return true;
+        }
+        let is_place_empty =
+            caption_stays(self.deck, slide, scene) || slide.caption.html.is_empty();
+        let is_first = || has_rings(index) && !(0..index).any(has_rings);
+        find_instruction(slide, Some(scene)).is_none() && (is_place_empty || is_first())
     }
 
     /// Like [`PageRenderer::heading_text`], as HTML.

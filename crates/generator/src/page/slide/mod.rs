@@ -18,6 +18,7 @@
 //! by their hashes. So nothing that slips through in an author's text can run.
 
 pub mod baked;
+mod band;
 pub(crate) mod controls;
 pub(crate) mod exercise;
 pub mod fit;
@@ -42,6 +43,7 @@ use crate::page::csp::{FinishedPage, insert_csp, insert_csp_allowing_frames};
 use crate::page::renderer::PageRenderer;
 use crate::page::slide::controls::{build_answer_contexts, build_play_context};
 use crate::page::slide::exercise::ExerciseContext;
+use crate::page::slide::picture::PictureRoom;
 use crate::page::slide::script::Player;
 use crate::page::slide::steps::{count_text_steps, last_step_url};
 use crate::page::slide::style::{fitting_font_size_css, word_count_class};
@@ -155,7 +157,7 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
             baked.is_some(),
             slide.asks_question(),
             renderer.is_cover(index),
-            renderer.shows_legend(index),
+            renderer.shows_hint(index),
             index + 1 == renderer.deck.slides.len(),
         ];
         let options = (room, has_texts, flags, renderer.scene_mode);
@@ -248,6 +250,10 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
         let play = content.play.as_ref();
         let has_panel = play.is_some() || !slide.more.html.is_empty();
 
+        let caption_stays = renderer
+            .text_box(index)
+            .is_some_and(|text| text.caption_stays);
+
         // The last slide of a lesson leads to the next lesson, or else back to the course.
         let onward = if is_last {
             renderer
@@ -282,7 +288,11 @@ impl<'r, 'deck> SlidePage<'r, 'deck> {
             first: index == 0,
             onward,
             reset: slide.navigation.reset,
-            shows_legend: renderer.shows_legend(index),
+            shows_hint: renderer.shows_hint(index),
+            is_plain: scene.is_none() && !is_cover,
+            caption_stays,
+            has_lasting: renderer.picture_room(index) == PictureRoom::Low,
+            instructs: caption_stays && text_box::find_instruction(slide, scene).is_some(),
             stage,
             described: content.description,
             exercise: content.exercise.map(Box::new),

@@ -77,7 +77,6 @@ static PLAYER: &[(&str, &str)] = embed_bundles![
     "replay/core",
     "replay/cover",
     "replay/guess",
-    "replay/hint",
     "replay/lists",
     "replay/progress",
     "replay/rule",
