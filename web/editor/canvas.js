@@ -158,8 +158,8 @@ export class Canvas {
     }
 
     const heading = page?.querySelector("main > h1");
-    const isCaption = text.target()?.kind === "cell";
-    const lasting = isCaption ? page?.querySelector(".lasting > .caption")?.parentElement : undefined;
+    const caption = text.target()?.kind === "cell" && page?.querySelector(".lasting > .caption");
+    const lasting = caption ? caption.parentElement : undefined;
     const body = lasting ?? page?.querySelector(this.isCover ? ".lead" : "[role=status]");
     this.#placeTitle(heading);
     this.#place(text, body, DEFAULTS.text);

@@ -71,7 +71,8 @@ function makeOptions({ parts }, answers, overlay) {
           rowsOf(actor).find((it) => it.getBoundingClientRect().width);
         const shape = find(".badge .shape", actor) ?? actor;
         // It is on the outside, where no messages arrive.
-        const isLeft = row && row.getBoundingClientRect().right < middleOf(find("main > figure > .stage"));
+        const isLeft = row &&
+          row.getBoundingClientRect().right < middleOf(find("main > figure > .stage"));
         sign.dataset.side = row ? (isLeft ? "left" : "right") : "";
         return row || shape;
       });

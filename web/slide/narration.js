@@ -36,7 +36,10 @@ export class Narration {
     return lines.length || find("#told") ? lines : [...copy.childNodes];
   }
 
-  /** A sentence that needs all the room goes first, or the picture would move. @param {boolean} isOn */
+  /**
+   * It gives way to a sentence that needs all the room, or the picture would move.
+   * @param {boolean} isOn
+   */
   #showInstruction(isOn) {
     this.#instruction.hidden = true;
     if (!isOn || !this.#instruction.firstChild) return;

@@ -12,7 +12,8 @@ const MARGIN = 0.008;
 
 /** The roles that the picture shows. @returns {string[]} */
 const listRoles = () =>
-  [...new Set(findAll("main > figure > .stage [data-actor]:not(.offstage)").map((it) => it.dataset.role))];
+  [...new Set(findAll("main > figure > .stage [data-actor]:not(.offstage)")
+    .map((it) => it.dataset.role))];
 
 export const hasManyLanes = () =>
   !!find(".stage .shapes") && !find(".stage :is(.history, [data-diagram])") &&
