@@ -310,7 +310,7 @@ pub async fn second_client_races_the_demo(browser: &mut Browser) {
         cast = { client = 2, server = 1 }
         drive = 'auto'
         demo = ['client 1', 'client 2']";
-    let values = "[...document.querySelectorAll('main > .stage [data-register]')]
+    let values = "[...document.querySelectorAll('main > figure > .stage [data-register]')]
       .map((it) => it.dataset.value).join()";
 
     for bakes in [true, false] {

@@ -217,7 +217,8 @@ pub async fn result_leads_at_the_end(browser: &mut Browser) {
     click_each(browser, &["client 1", "client 2", "learner 2"], 300).await;
     browser.click("[rel=next]").await;
 
-    let leaders = "[...document.querySelectorAll('main > .stage [data-actor]:not(.recedes)')]
+    let leaders =
+        "[...document.querySelectorAll('main > figure > .stage [data-actor]:not(.recedes)')]
       .map((it) => it.dataset.actor).join()";
     assert_eq!(browser.eval(leaders).await, "client 1,learner 1,learner 3");
 }
