@@ -17,7 +17,7 @@ const HARMLESS_IN_PAGES = {
     .ariaPressed, .ariaSelected, .ariaValueText, .at, .exitFullscreen, .findLast, .findLastIndex,
     .fullscreenElement, .hidePopover, .requestFullscreen, .role, .toReversed`,
   "they are tested before use": ".wakeLock",
-  "they are our own": ".address, .ink, .isVisible, .ms, .number, .share, .side, .turn",
+  "they are our own": ".address, .ink, .ms, .number, .share, .side, .turn",
 };
 
 /** The same for the editor and the studio. */

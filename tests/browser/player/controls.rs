@@ -85,7 +85,7 @@ pub async fn click_crashes_and_restarts_an_actor(browser: &mut Browser) {
     assert!(
         label
             .as_str()
-            .is_some_and(|label| label.starts_with("A2 (acceptor) crashed")),
+            .is_some_and(|label| label.starts_with("A2, crashed")),
         "{label}"
     );
     click_actor(browser, "client 1").await;

@@ -1,33 +1,23 @@
 /**
  * Joins what screen readers say about an actor into its accessible name.
  *
- * Users of voice control say what they see, so the name must contain the visible text without a
- * break. Words that come in between are in parentheses. Voice control skips these, and screen
- * readers speak them like any others: `A2 (acceptor, promised) 1, (voted for) add 10`.
+ * Users of voice control say what they see, so the name begins with the visible text, without a
+ * break. What that leaves unsaid follows in parentheses. In a table, whose cards have no labels,
+ * that is `A2, 1, add 10 (acceptor, promised 1, voted for add 10)`.
  *
- * @typedef {{ words: string, isVisible: boolean }} Phrase
+ * @typedef {object} Clause one fact about an actor
+ * @property {string} [visible] what its card shows
+ * @property {string} [spoken] the whole fact in words
  */
-
-/** @type {(words: string) => Phrase} */
-export const visible = (words) => ({ words, isVisible: true });
-/** @type {(words: string) => Phrase} */
-export const unseen = (words) => ({ words, isVisible: false });
 
 /**
- * Joins clauses, each of which consists of phrases.
- * @param {Phrase[][]} clauses
+ * Joins those texts that are not empty.
+ * @type {(texts: (string | false | undefined)[], separator?: string) => string}
  */
-export function joinName(clauses) {
-  const phrases = clauses.flatMap((clause) => clause
-    .filter(({ words }) => words)
-    .map((phrase, nth) => ({ ...phrase, gap: nth ? " " : ", " })));
-  const last = phrases.findLastIndex(({ isVisible }) => isVisible);
-  /** @param {number} nth */
-  const isAside = (nth) => nth >= 0 && nth < last && !phrases[nth].isVisible;
+export const join = (texts, separator = " ") => texts.filter(Boolean).join(separator);
 
-  return phrases.map(({ words, gap }, nth) => {
-    const open = isAside(nth) && !isAside(nth - 1) ? "(" : "";
-    const close = isAside(nth) && !isAside(nth + 1) ? ")" : "";
-    return `${nth ? gap : ""}${open}${words}${close}`;
-  }).join("");
+/** @param {Clause[]} clauses */
+export function joinName(clauses) {
+  const unsaid = join(clauses.map(({ visible, spoken }) => spoken !== visible && spoken), ", ");
+  return join([join(clauses.map(({ visible }) => visible), ", "), unsaid && `(${unsaid})`]);
 }

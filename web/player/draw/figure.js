@@ -4,7 +4,7 @@
  *
  * @import { ActorSlots } from "../../shared/api.js"
  * @import { Act, Actor, Happening, Held, Parts, Scene } from "../types.js"
- * @import { Phrase } from "./actor_name.js"
+ * @import { Clause } from "./actor_name.js"
  * @import { Palette } from "./palette.js"
  *
  * @typedef {object} Look how an actor is drawn, apart from what it holds
@@ -17,7 +17,7 @@
  */
 import { find, findAll } from "../../shared/make.js";
 import { word } from "../../shared/words.js";
-import { joinName, unseen, visible } from "./actor_name.js";
+import { join, joinName } from "./actor_name.js";
 import { ABOUT, makeClickable } from "./clickable.js";
 import { addPlaySign, animateFill } from "../../slide/draw/figure_parts.js";
 import { raw, same, show, withDashes } from "../simulation/evaluate.js";
@@ -271,14 +271,12 @@ export class Figure {
     const values = isHidden ? [] : this.#describeValues(held, texts, blamed ?? []);
     const isValueBlamed = blamed?.some((register) => this.#me.registers[register]?.shown);
 
-    const inTag = (/** @type {string} */ words) => ({ words, isVisible: words === tag });
     const label = joinName([
-      [visible(initial), unseen(called?.one || name), inTag(crashed)],
-      [inTag(cutOff)],
-      [visible(tag === crashed || tag === cutOff ? "" : tag)],
-      [unseen(blamed && !isValueBlamed ? word("breaks_claim") : "")],
+      { visible: initial, spoken: called?.one || name },
+      { visible: tag, spoken: join([crashed, cutOff], ", ") },
+      { spoken: blamed && !isValueBlamed ? word("breaks_claim") : "" },
       ...values,
-      [visible(hasBegun ? "" : plain(find(".bubble", this.element)))],
+      { visible: hasBegun ? "" : plain(find(".bubble", this.element)) },
     ]);
     const isIdle = acts[0] !== "act" && hasCrashSign(this.#scene, this.#me, acts);
     const what = isIdle ? undefined : clickOf(this.#scene, acts);
@@ -289,38 +287,35 @@ export class Figure {
 
   /**
    * Describes the registers that can be seen, be it as a text, a colour or a mark.
-   * @type {(held: Held, texts: string[], blamed: number[]) => Phrase[][]}
+   * @type {(held: Held, texts: string[], blamed: number[]) => Clause[]}
    */
   #describeValues({ registers }, texts, blamed) {
     const me = this.#me;
     return me.registers.map(({ name, shown }, register) => {
-      if (!shown) return [];
+      if (!shown) return {};
       const words = texts[register];
       const isBlamed = blamed.includes(register);
-      const blame = unseen(isBlamed ? word("breaks_claim") : "");
+      const blame = isBlamed && word("breaks_claim");
 
       const label = this.labels.get(register);
       if (!label) {
         const isSeen = isBlamed || this.#hasValuesElsewhere ||
           register === this.#palette.sourceOf(me) || this.#palette.markOf([words]);
-        return isSeen ? [unseen(`${shown.name || name} ${words}`), blame] : [];
+        return isSeen ? { spoken: join([shown.name || name, words, blame]) } : {};
       }
 
       if (label.matches(".check-mark")) {
-        return words === "none" ? [blame] : [unseen(`${shown.name || name} ${words}`), blame];
+        return { spoken: join([words !== "none" && `${shown.name || name} ${words}`, blame]) };
       }
 
       // Dots, dashes and shortened lists say less than the words.
       const written = findAll("text", label).map(plain).filter((text) => !/^–?$/.test(text));
       const spoken = placeholderOf(label, registers[register], words) ?? words;
-      const isWritten = written.join(", ") === spoken;
       const called = /** @type {Element} */ (label.previousElementSibling);
-      return [
-        { words: plain(called), isVisible: !this.#hiddenNames.includes(called) },
-        { words: spoken, isVisible: isWritten },
-        visible(isWritten ? "" : written.join(" ")),
-        blame,
-      ];
+      return {
+        visible: join([!this.#hiddenNames.includes(called) && plain(called), written.join(", ")]),
+        spoken: join([plain(called), spoken, blame]),
+      };
     });
   }
 }
