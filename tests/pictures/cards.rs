@@ -100,7 +100,8 @@ fn neighbours_hold_still_unless_that_costs_two_sizes() {
 
 #[test]
 fn a_few_wires_are_in_every_printed_step_and_many_only_in_the_first() {
-    for (n_cooks, expected) in [(2, [4, 4]), (5, [10, 0])] {
+    // Two of the four are replaced by their arrows.
+    for (n_cooks, expected) in [(2, [4, 2]), (5, [10, 0])] {
         let scene =
             kitchen("a", ["soup", "pie"], "").replace("cook = 2", &format!("cook = {n_cooks}"));
         let printed = pictures(

@@ -367,11 +367,12 @@ fn the_values_that_break_a_claim_are_marked_and_joined_on_paper_and_in_animation
         { say = "They differ.", until = "BROKEN" },
         { say = "And so it stays.", until = "rest" },
     ]"#;
-    for (claim, until) in [
-        ("invariant same", "same"),
+    for (claim, until, sign) in [
+        ("invariant same", "same", ">≠</text>"),
         (
             "judge same \"alike\" else \"different\"",
             "cook(1).dish = soup and cook(2).dish = pie",
+            ">≠ different</text>",
         ),
     ] {
         let protocol = format!("{protocol}{claim}\n    {same}\n");
@@ -383,7 +384,7 @@ fn the_values_that_break_a_claim_are_marked_and_joined_on_paper_and_in_animation
         let mut printed = pictures(&build_or_panic(&inputs), "print.html");
         for picture in [printed.pop().expect("it has one"), animate(&inputs)] {
             assert_eq!(picture.matches("class=\"value blamed\"").count(), 2);
-            assert!(picture.contains(">≠</text>"));
+            assert!(picture.contains(sign), "{claim}");
         }
         // A `judge` blames nobody while a message could still settle the matter.
         let is_blamed: Vec<bool> = printed.iter().map(|it| it.contains("blame")).collect();

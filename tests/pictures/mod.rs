@@ -2,6 +2,7 @@
 
 pub mod callouts;
 mod cards;
+mod cluster;
 pub mod colours;
 pub mod diagram_bars;
 pub mod diagram_chart;

@@ -77,11 +77,17 @@ fn the_tag_of_a_crashed_actor_is_inside_its_row() {
 
 #[test]
 fn arrowheads_at_one_row_keep_apart() {
-    let (_, layout) = place_story();
-    let actors: Vec<_> = layout.actors().collect();
-    let tip = |from: usize| layout.route(actors[from], actors[0])[1].y;
+    let (occupied, layout) = place_story();
+    let arrows = occupied.lines.iter().filter(|line| !line.is_faint);
+    let tips = Vec::from_iter(arrows.filter_map(|arrow| arrow.points.last()));
+    let [one, other] = tips[..] else {
+        panic!("{tips:?}");
+    };
     let arrowhead_width = layout.font().value_size * 2 / 3;
-    assert!(tip(4) - tip(3) >= arrowhead_width && tip(5) - tip(4) >= arrowhead_width);
+    assert!(
+        one.x == other.x && (one.y - other.y).abs() >= arrowhead_width,
+        "{tips:?}"
+    );
 }
 
 #[test]

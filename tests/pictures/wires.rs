@@ -21,7 +21,7 @@ fn a_still_has_no_wires_across_its_arcs() {
     };
 
     assert_eq!(count_wires(0), 0, "the servers talk among themselves");
-    assert_eq!(count_wires(2), 3, "the client sends a request");
+    assert_eq!(count_wires(2), 2, "the client's arrow replaces one");
 }
 
 /// Returns the page of a picture that inherits this channel from the one before.

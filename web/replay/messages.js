@@ -9,6 +9,7 @@
  * @property {Message} message
  * @property {SVGElement} token
  * @property {SVGElement | ""} arrow
+ * @property {boolean} isEnvelope whether it waits on its receiver
  * @property {(flights: Record<number, number[]>, now: number) => void} moveTo
  */
 import { markClickable } from "../slide/draw/figure_parts.js";
@@ -52,5 +53,5 @@ export function makeMover(film, sighting, layout, frames) {
     place(mark, look.range, state !== "lost");
     if (label) place(label, labelRange);
   };
-  return { message, token, arrow, moveTo };
+  return { message, token, arrow, isEnvelope: !wire.length, moveTo };
 }

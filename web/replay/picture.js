@@ -37,6 +37,8 @@ export class Picture {
   #values = [];
   #frames = new Frames(this.svg);
   #messages = shape("g", {});
+  /** Holds the envelopes, which lie on their receivers. */
+  #inbox = shape("g", { class: "inbox" });
   /** The messages in the picture, by the index of their sighting. @type {Map<number, Mover>} */
   #movers = new Map();
   #painters;
@@ -63,7 +65,7 @@ export class Picture {
     for (const opening of findAll(".opening", svg)) opening.remove();
     find(".roles", svg).before(...below, this.#messages);
     this.#painters = painters.map((start) => start(svg, this.figures));
-    find(".world", svg).append(...above);
+    find(".world", svg).append(this.#inbox, ...above);
 
     watchSize(svg, () => {
       this.#layout = "";
@@ -119,7 +121,9 @@ export class Picture {
     // A message that stays keeps its elements, so that its label does not fade in again.
     this.#movers = new Map(traffic.map((sighting) => [sighting,
       this.#movers.get(sighting) ?? makeMover(this.#film, sighting, this.#layout, this.#frames)]));
-    const movers = [...this.#movers.values()];
+    const all = [...this.#movers.values()];
+    const movers = all.filter((it) => !it.isEnvelope);
+    this.#inbox.replaceChildren(...all.flatMap((it) => (it.isEnvelope ? it.token : [])));
     const elements = movers.flatMap(({ token, arrow }) => [token, arrow]);
     for (const old of [...this.#messages.children]) {
       if (!elements.includes(/** @type {SVGElement} */ (old))) old.remove();

@@ -1217,6 +1217,10 @@ labels: Array<LabelSlot | null>,
  */
 note: Rect,
 /**
+ * The verdict at the bracket of actors that disagree, if there is one and it has room.
+ */
+verdict?: VerdictPart,
+/**
  * The index of each layer among the parts: when the slide opens, and after each sentence of
  * its story.
  */
@@ -1965,6 +1969,23 @@ arrow?: number,
  * The part that follows it, and the part of the wire on which that stays.
  */
 label?: [number, number, number], };
+
+/**
+ * A verdict that has been painted for any run.
+ */
+export type VerdictPart = {
+/**
+ * The position of its judge among those that the slide shows.
+ */
+judge: number,
+/**
+ * The name of the role whose actors it compares.
+ */
+role: string,
+/**
+ * Its index among the parts.
+ */
+part: number, };
 
 /**
  * The rings and the ▶ of a view.

@@ -14,6 +14,7 @@ pub mod picture_layout;
 pub mod sentence_keys;
 pub mod shapes;
 pub mod space_time_diagrams;
+pub mod verdicts;
 
 in_engine! { chromium, CHROMIUM:
     callouts::callout_comes_and_goes_with_its_sentence,
@@ -51,6 +52,8 @@ in_engine! { chromium, CHROMIUM:
     emphasis::hidden_group_has_room_for_the_right_arrow,
     emphasis::entries_and_questions_are_spelled_out,
     emphasis::wrapped_hebrew_label_ends_on_the_left,
+    verdicts::verdict_stands_at_its_evidence_and_only_there,
+    own_runs::waiting_message_is_an_envelope_on_its_receiver,
     own_runs::busy_run_has_few_labels_and_counts_on_the_cards,
     own_runs::middle_of_a_small_actor_is_its_own,
     own_runs::reason_is_on_the_refusal_of_the_sentence,

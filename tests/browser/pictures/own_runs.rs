@@ -37,6 +37,33 @@ pub async fn busy_run_has_few_labels_and_counts_on_the_cards(browser: &mut Brows
     assert_eq!(cards().await, before);
 }
 
+/// The third acceptor answers first, so the requests to the other two go on waiting.
+pub async fn waiting_message_is_an_envelope_on_its_receiver(browser: &mut Browser) {
+    browser.set_viewport(1366, 650).await;
+    open_scene(browser, "paxos/large", 0).await;
+    for actor in ["client 1", "proposer 2", "acceptor 3"] {
+        let figure = format!("main > figure > .stage [data-actor=\"{actor}\"]");
+        let is_ready = format!("!!document.querySelector('{figure}.ready')");
+        browser.wait_for(&is_ready).await;
+        browser.click(&format!("{figure} .initial")).await;
+        browser.wait_until_settled().await;
+    }
+    let has_two = "document.querySelectorAll('.inbox .token').length === 2";
+    browser.wait_for(has_two).await;
+
+    let describe = "{
+      const { x, y, width, height } = it.getBoundingClientRect();
+      const card = document.querySelector(`main > figure > .stage [data-actor=\"${it.dataset.to}\"] .area`);
+      const { left, right, top, bottom } = card.getBoundingClientRect();
+      const isOnCard = left < x + width && x < right && top < y + height && y < bottom;
+      const isOnTop = it.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+      const hasWire = !!document.querySelector(`.route.busy[data-between$=\"${it.dataset.to}\"]`);
+      return isOnCard && isOnTop && !hasWire;
+    }";
+    let are_at_receivers = map_elements(browser, ".inbox .token", describe).await;
+    assert_eq!(are_at_receivers, json!([true, true]));
+}
+
 /// Other acceptors refuse while the sentence about the first one is still shown.
 pub async fn reason_is_on_the_refusal_of_the_sentence(browser: &mut Browser) {
     browser.set_viewport(1280, 720).await;

@@ -2,8 +2,8 @@
 import { find, findAll } from "../../shared/make.js";
 
 /**
- * Hides the unused wires that would confuse the arrows of a frame: one between two opposite arrows,
- * and those that lead across the arcs between peers.
+ * Hides the wires that would confuse the arrows of a frame: one that would show beside its own
+ * arrow, and those that lead across the arcs between peers.
  * @param {SVGSVGElement} svg
  */
 export function hideWiresUnderArrows(svg) {
@@ -18,7 +18,7 @@ export function hideWiresUnderArrows(svg) {
   for (const line of findAll(".stays[data-between]", svg)) {
     const there = line.dataset.between;
     const back = there.split(", ").reverse().join(", ");
-    const isThird = arrows.includes(there) && arrows.includes(back);
-    line.style.visibility = isThird || (isAmongPeers && !joinsPeers(there)) ? "hidden" : "";
+    const isReplaced = arrows.includes(there) || arrows.includes(back);
+    line.style.visibility = isReplaced || (isAmongPeers && !joinsPeers(there)) ? "hidden" : "";
   }
 }

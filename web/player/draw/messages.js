@@ -10,7 +10,7 @@
  * @typedef {object} Context what else decides how messages are drawn
  * @property {Shown} layout
  * @property {boolean} moves whether the run goes on
- * @property {boolean} hasEnded whether it shows its ending
+ * @property {boolean} isOwn whether it is the reader's own
  * @property {boolean} isFast whether it plays too fast for labels to be read
  * @property {Envelope[]} meant those that the sentence is about
  * @property {Reason | undefined} reason why an actor has refused a message
@@ -20,16 +20,50 @@
 import { overlaps } from "../../slide/draw/layout.js";
 import { reasonIn } from "./reason.js";
 import { shape } from "../../slide/draw/shape.js";
-import { Token } from "./token.js";
+import { findClearPercent, Token } from "./token.js";
 
 /** The most different messages that all get labels. The copies of a broadcast count as one. */
 const FEW = 3;
 /** The distance between tokens that wait on one wire, and to its end, in letters. */
 const [PITCH, END_GAP] = [0.9, 0.5];
+/** The distance between the envelopes on one actor, in letters, and the most that fan out. */
+const [PILE_PITCH, PILE_MAX] = [0.3, 3];
+
+/** The distance between two arrowheads at one card, in letters. */
+const HEAD_PITCH = 1.3;
+/** The middle part of a card's side in which they stay. */
+const PORT_RANGE = 0.75;
+
+/**
+ * Returns the wire of a message. Straight arrows that would end in one point line up along the side
+ * of their receiver, in the order of their senders.
+ * @type {(one: Seen, arrows: Seen[], layout: Shown) => Wire}
+ */
+function keepHeadApart(one, arrows, { wires, actors, letter }) {
+  const { from, to } = one.envelope;
+  const wire = wires.between(from, to);
+  const [start, end] = [wire.at(0), wire.at(1)];
+  if (!arrows.includes(one) || start.angle !== end.angle) return wire;
+
+  const senders = [...new Set(arrows.flatMap(({ envelope }) => {
+    const { x, y } = wires.between(envelope.from, envelope.to).at(1);
+    return Math.hypot(x - end.x, y - end.y) < 1 ? envelope.from.id : [];
+  }))].sort((a, b) => a - b);
+  if (senders.length < 2) return wire;
+
+  const { x, width, height } = actors[to.id].area;
+  const isBeside = Math.abs(end.x - x) > width / 2;
+  const nGaps = senders.length - 1;
+  const range = Math.min(nGaps * HEAD_PITCH * letter, PORT_RANGE * (isBeside ? height : width));
+  const shift = range * (senders.indexOf(from.id) / nGaps - 0.5);
+  return isBeside ? wire.turned(0, shift) : wire.turned(shift, 0);
+}
 
 /** The messages in the picture. */
 export class Messages {
   group = shape("g", {});
+  /** Holds the envelopes, which lie on their receivers. */
+  inbox = shape("g", { class: "inbox" });
   #scene;
   #styleOf;
   /** @type {Map<Envelope, Token>} */
@@ -51,7 +85,7 @@ export class Messages {
   /** Returns the wires that are in use. @type {(seen: Seen[], context: Context) => Wire[]} */
   draw(seen, context) {
     this.#latest = [seen, context];
-    const { wires, letter } = context.layout;
+    const { wires, letter, actors } = context.layout;
     const here = new Set(seen.map(({ envelope }) => envelope));
     for (const [envelope, token] of this.#tokens) {
       if (here.has(envelope)) continue;
@@ -63,14 +97,30 @@ export class Messages {
     const limits = new Map();
     const arrows = seen.filter(({ state, envelope }) =>
       state === "arrived" || context.meant.includes(envelope));
+    // On its wire, a message that only waits would seem to be a part of another arrow.
+    const waiting = seen.filter((one) =>
+      context.isOwn && one.state === "waits" && !arrows.includes(one));
     const drawn = seen.flatMap((one) => {
       const { envelope, state } = one;
       const route = wires.between(envelope.from, envelope.to);
+      const isInInbox = waiting.includes(one);
+      const token = this.#tokenOf(envelope, isInInbox ? this.inbox : this.group);
+      if (isInInbox) {
+        const pile = waiting.filter((it) => it.envelope.to === envelope.to);
+        const { x, y, width, height } = actors[envelope.to.id].area;
+        const pitch = PILE_PITCH * letter;
+        const inset = pitch * Math.min(pile.indexOf(one) + 1, PILE_MAX);
+        token.drawEnvelope({ x: x + width / 2 - inset, y: y - height / 2 + pitch / 2 }, letter);
+        if (envelope === this.#pointed) return { envelope, token, wire: route, part: 1 };
+        token.showLabel();
+        return [];
+      }
+
       // The label of another message would hide one that stands still.
       const makesWay = (state === "held" || (state === "moves" && !context.moves)) &&
         !arrows.includes(one) &&
         arrows.some(({ envelope: { from, to } }) => wires.between(from, to) === route);
-      const wire = makesWay ? route.beside(letter) : route;
+      const wire = makesWay ? route.beside(letter) : keepHeadApart(one, arrows, context.layout);
       const gap = Math.min(0.2, (END_GAP * letter) / wire.length);
       const reach = /waits|arrived/.test(state) ? 1 : context.reachOf(envelope, wire.points);
       let part = Math.max(gap, Math.min(one.part, reach - gap));
@@ -83,13 +133,9 @@ export class Messages {
         }
         limits.set(wire, part);
       }
-      const token = this.#tokenOf(envelope);
       const leads = context.meant.includes(envelope) && state !== "lost" && reach === 1;
       token.draw({ ...one, part }, wire, letter, leads || state === "arrived");
-      // With its wire and its label, a message that waits would seem to be stuck on the way.
-      const isLeftOver = context.hasEnded && state === "waits" && envelope !== this.#pointed;
-      if (isLeftOver) token.showLabel();
-      return isLeftOver ? [] : { envelope, token, wire, part };
+      return { envelope, token, wire, part };
     });
     this.#label(drawn, context);
     return drawn.map(({ wire }) => wire);
@@ -105,13 +151,17 @@ export class Messages {
     return [...this.#tokens.values()].flatMap((token) => token.labelArea ?? []);
   }
 
+  /** Returns the token of a message, in a layer. @type {(it: Envelope, layer: Element) => Token} */
+  #tokenOf(envelope, layer) {
+    const token = this.#tokens.get(envelope) ?? this.#addToken(envelope);
+    if (token.group.parentNode !== layer) layer.prepend(token.group);
+    return token;
+  }
+
   /** @param {Envelope} envelope */
-  #tokenOf(envelope) {
-    let token = this.#tokens.get(envelope);
-    if (token) return token;
-    token = new Token(this.#scene, envelope, this.#styleOf(envelope));
+  #addToken(envelope) {
+    const token = new Token(this.#scene, envelope, this.#styleOf(envelope));
     this.#tokens.set(envelope, token);
-    this.group.prepend(token.group);
     /** @param {Envelope} [pointed] */
     const point = (pointed) => {
       this.#pointed = pointed;
@@ -134,9 +184,12 @@ export class Messages {
     const leading = drawn.filter(({ envelope }) => meant.includes(envelope));
     const areFew = !isFast && Math.min(bySender, byReceiver) <= FEW &&
       (!leading.length || drawn.length <= FEW);
+    const arrows = leading.map(({ wire }) => wire);
+    // Of several copies, one gets the label where it covers no other arrow, or else keeps it.
     /** @param {typeof drawn[0]} one */
-    const rank = ({ envelope, token }) => 4 * Number(envelope === this.#pointed) +
-      2 * Number(meant.includes(envelope)) + Number(!!token.labelArea);
+    const rank = ({ envelope, token, wire }) => 4 * Number(envelope === this.#pointed) +
+      (meant.includes(envelope) ? 2 + (findClearPercent(wire, arrows) ? 1.5 : 0) : 0) +
+      Number(!!token.labelArea);
     const ranked = drawn.map((it) => ({ ...it, rank: rank(it) })).sort((a, b) => b.rank - a.rank);
 
     /** @type {typeof ranked} */
@@ -150,7 +203,6 @@ export class Messages {
       const isOnArrow = leading.some(({ wire }) => wire.path && wire.path === one.wire.path);
       const isWanted = ((areFew && !isOnArrow) || one.rank > 1) && !isCopy && !token.hasYielded;
       const why = reasonIn(reason, one.envelope);
-      const arrows = leading.filter((it) => it.token.says !== token.says).map((it) => it.wire);
       const area = isWanted ? token.findLabel(one.part, one.wire, layout, why, arrows) : undefined;
       const others = labelled.flatMap((it) => it.token.labelArea ?? []);
       const gap = token.labelArea ? 1 : layout.letter / 2;

@@ -55,16 +55,19 @@ function findOutlines(scene, world, owners, figures) {
  * @type {(cards: Rect[], side: Point, level: number, letter: number) => Element}
  */
 function drawBracket(cards, side, level, letter) {
-  /** Its tip and its corner. @type {(card: Rect, quarters: number) => string[]} */
-  const tick = ({ x, y, width, height }, quarters) => {
-    const offset = (quarters * (side.x ? height : width)) / 4 + (level - 1) * TICK_GAP * 1.5;
-    return [TICK_GAP, TICK_GAP + (level * letter) / 2].map((distance) => (side.x
-      ? `${x + side.x * (width / 2 + distance)} ${y + offset}`
-      : `${x + offset} ${y + side.y * (height / 2 + distance)}`));
+  const radius = (level * letter) / 2;
+  /** Its tip, its corner and the end of its bend. @type {(card: Rect, way: number) => string[]} */
+  const bend = ({ x, y, width, height }, way) => {
+    const offset = (way * (side.x ? height : width)) / 4 + (level - 1) * TICK_GAP * 1.5;
+    return [[0, offset], [radius, offset], [radius, offset - way * radius]].map(([out, along]) => (
+      side.x
+        ? `${x + side.x * (width / 2 + TICK_GAP + out)} ${y + along}`
+        : `${x + along} ${y + side.y * (height / 2 + TICK_GAP + out)}`));
   };
-  const spine = [...tick(cards[0], -1), ...tick(cards[cards.length - 1], 1).reverse()];
-  const lines = [spine, ...cards.slice(1, -1).map((card) => tick(card, 0))];
-  return shape("path", { class: "bracket", d: lines.map((line) => `M${line.join(" ")}`).join("") });
+  const [tip, corner, start] = bend(cards[0], -1);
+  const [lastTip, lastCorner, end] = bend(cards[cards.length - 1], 1);
+  const d = `M${tip}Q${corner} ${start}L${end}Q${lastCorner} ${lastTip}`;
+  return shape("path", { class: "bracket", d });
 }
 
 /** @type {(figure: Figure, slots: ActorSlots, reach: number) => Element} */

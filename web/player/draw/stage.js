@@ -137,13 +137,13 @@ export class Stage {
       this.#drawOutlines = parts.outlinesOf?.(outlines, scene, this.#figures);
       this.#drawWall = parts.wallOf?.(wall, scene.actors);
       this.#drawTallies = parts.talliesOf?.(tallies, scene, this.#figures, data.tallies);
-      this.#drawSigns = signsOf(blame, this.#figures);
+      this.#drawSigns = signsOf(blame, this.#figures, this.#frames);
       this.#drawReason = reasonOf(reason, this.#figures);
       this.#drawOldValues = oldValuesOf(old, this.#figures);
     }
     for (const opening of findAll(".opening", svg)) opening.remove();
     this.#messages.group.before(...below);
-    world.append(...above, this.#queues?.group ?? "");
+    world.append(this.#messages.inbox, ...above, this.#queues?.group ?? "");
     this.#drawDiagram = diagramOf(scene);
 
     for (const { element, labels, members } of this.#figures) {
@@ -218,7 +218,7 @@ export class Stage {
     const isCounted = shot.progress || this.#queues;
     this.#drawOutlines?.(frame ? undefined : moment, layout, knower, own);
     this.#drawTallies?.(isCounted ? moment.world : undefined, layout);
-    this.#drawSigns?.(frame ? undefined : this.#blame, layout);
+    this.#drawSigns?.(frame ? undefined : this.#blame, layout, moment);
     const side = this.#drawWall?.(knower ? undefined : moment.world, layout);
     this.#svg.classList.toggle("framed", frame?.wall !== undefined);
 
@@ -246,7 +246,7 @@ export class Stage {
     const wires = this.#messages.draw(seen, {
       layout,
       moves,
-      hasEnded: view.progress === "ended",
+      isOwn: !!view.progress,
       isFast: moves && isSummedUp,
       meant: messagesOf(toldEvent(view) ?? reason?.event),
       reason,

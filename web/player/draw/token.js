@@ -1,8 +1,8 @@
 /**
- * Draws a message as a dart, and perhaps as a label on an arrow. It looks like those of
+ * Draws a message as a dot, and perhaps as a label on an arrow. It looks like those of
  * crates/draw/src/parts/messages.rs.
  *
- * @import { Rect } from "../../shared/api.js"
+ * @import { Point, Rect } from "../../shared/api.js"
  * @import { Envelope, Scene } from "../types.js"
  * @import { Shown, Wire } from "../../slide/draw/layout.js"
  * @import { Seen } from "./visible_messages.js"
@@ -19,14 +19,15 @@ import { toCorner } from "../../slide/draw/layout.js";
 import { listWrappings } from "./line_breaks.js";
 import { move, shape, update } from "../../slide/draw/shape.js";
 
-/** The font size for which darts and arrowheads are drawn. */
+/** The font size for which tokens and arrowheads are drawn. */
 const BASE_FONT_SIZE = 22;
-const DART = "M9 0-8-8-5 0-8 8z";
+const BEAD = "M-5 0a5 5 0 1 0 0-.1z";
+/** Without an arrow, a tail shows the direction. */
+const COMET = `${BEAD}h-9`;
 const CROSS = "M-6-6 6 6M6-6-6 6";
-/** On an arrow, a dart would look like a second head. */
-const BEAD = "M-4 0a4 4 0 1 0 0-.1z";
-const ARROWHEAD = "M0 0-15 8v-16z";
-/** The circle that takes clicks, in units. A dart alone is too small to point at. */
+const ENVELOPE = "M-13-9h26v18h-26zl13 11 13-11";
+const ARROWHEAD = "M0 0-17 9v-18z";
+/** The circle that takes clicks, in units. A dot alone is too small to point at. */
 const HIT_RADIUS = 18;
 
 /** The height of a line in a label. An em is the font size. */
@@ -38,6 +39,10 @@ const PADDING_Y_EM = 0.2;
 const HALF_PILL_EM = 0.8;
 /** By how many units a label may be larger than its slot. */
 const SLOT_TOLERANCE = 2;
+/** The distance between the places that are tried for a label, in percent of its wire. */
+const SLOT_STEP = 5;
+/** Arrows that pass through a square of this size look like one line. */
+const SAME_LINE_SIDE = 12;
 /** The smallest size of a label that is still worth showing. */
 const SCALE_MIN = 0.82;
 
@@ -85,7 +90,7 @@ export class Token {
     this.#envelope = envelope;
     this.says = textOf(scene, envelope);
 
-    this.group = shape("g", { ...style, class: `${style.class} token dart` });
+    this.group = shape("g", { ...style, class: `${style.class} token` });
     this.#mark.append(shape("circle", { class: "reach", r: HIT_RADIUS }), this.#body);
     this.group.append(this.#mark);
 
@@ -100,7 +105,7 @@ export class Token {
 
     const { x, y, angle } = wire.at(progress);
     const scale = fontSize / BASE_FONT_SIZE;
-    const outline = hasArrow ? BEAD : DART;
+    const outline = hasArrow ? BEAD : COMET;
     move(this.#mark, x, y, scale);
     update(this.#body, "transform", `rotate(${state === "lost" ? 0 : angle})`);
     update(this.#body, "d", state === "lost" ? CROSS : outline);
@@ -116,6 +121,20 @@ export class Token {
     if (!this.#arrow.isConnected) this.group.parentNode?.prepend(this.#arrow);
   }
 
+  /**
+   * Draws it as an envelope that waits at a place.
+   * @type {(place: Point, fontSize: number) => void}
+   */
+  drawEnvelope({ x, y }, fontSize) {
+    if (this.#state !== "waits") this.#changeState("waits");
+    move(this.#mark, x, y, fontSize / BASE_FONT_SIZE);
+    update(this.#body, "transform", "rotate(0)");
+    update(this.#body, "d", ENVELOPE);
+    this.group.classList.add("without-arrow");
+    this.#hasArrow = false;
+    this.#arrow.remove();
+  }
+
   remove() {
     this.group.remove();
     this.#arrow.remove();
@@ -127,12 +146,12 @@ export class Token {
    * @param {Wire} wire
    * @param {Shown} layout
    * @param {string} reason why it is refused, or ""
-   * @param {Wire[]} arrows those of other messages, which it should not cover
+   * @param {Wire[]} arrows those in the picture, of which it should cover only its own
    * @returns {Rect | undefined}
    */
   findLabel(progress, wire, layout, reason, arrows) {
     if (!wire.label) return undefined;
-    const { start: startPercent, end: endPercent, area: slot } = wire.label;
+    const { start, end, area: slot } = wire.label;
 
     if (this.#labelCache.wire !== wire || this.#labelCache.reason !== reason) {
       // A reason that does not fit is left out.
@@ -142,16 +161,12 @@ export class Token {
     const { size } = this.#labelCache;
     if (!size) return undefined;
 
-    // It follows a dart. On an arrow it rests in the middle, where it is easiest to read, or else
-    // at an end of its slot.
-    const percents = this.#hasArrow
-      ? [(startPercent + endPercent) / 2, startPercent, endPercent]
-      : [Math.max(startPercent, Math.min(100 * progress, endPercent))];
-    const areas = percents.map((percent) => {
-      const { x, y } = wire.at(percent / 100);
-      return { ...size, x: x + slot.x, y: y + slot.y };
-    });
-    return areas.find((area) => !arrows.some((arrow) => arrow.crosses(area))) ?? areas[0];
+    // It follows a token that has no arrow, and rests on one that has.
+    const percent = this.#hasArrow
+      ? findClearPercent(wire, arrows, size) ?? (start + end) / 2
+      : Math.max(start, Math.min(100 * progress, end));
+    const { x, y } = wire.at(percent / 100);
+    return { ...size, x: x + slot.x, y: y + slot.y };
   }
 
   /** Shows its label in an area, or hides it. @param {Rect} [area] */
@@ -206,14 +221,36 @@ export class Token {
   }
 }
 
+/**
+ * Returns the place nearest to the middle of its slot at which the label on a wire covers none of
+ * the other arrows. One that runs through the same point is a part of the same line.
+ * @type {(wire: Wire, arrows: Wire[], size?: Rect) => number | undefined}
+ */
+export function findClearPercent(wire, arrows, size) {
+  if (!wire.label) return undefined;
+  const { start, end, area: slot } = wire.label;
+  /** @param {number} percent */
+  const isClear = (percent) => {
+    const { x, y } = wire.at(percent / 100);
+    const area = { ...(size ?? slot), x: x + slot.x, y: y + slot.y };
+    const spot = { x, y, width: SAME_LINE_SIDE, height: SAME_LINE_SIDE };
+    return arrows.every((arrow) => arrow.crosses(spot) || !arrow.crosses(area));
+  };
+  for (let offset = 0; 2 * offset <= end - start; offset += SLOT_STEP) {
+    const percent = [-offset, offset].map((it) => it + (start + end) / 2).find(isClear);
+    if (percent) return percent;
+  }
+  return undefined;
+}
+
 /** @type {(arrow: Element, wire: Wire, scale: number) => void} */
 function drawArrow(arrow, wire, scale) {
   const shaft = `M${wire.points.slice(0, -1).map((point) => `${point.x} ${point.y}`).join("L")}`;
   const tip = wire.at(1);
   const transform = `translate(${tip.x} ${tip.y}) rotate(${tip.angle}) scale(${scale})`;
   arrow.replaceChildren(
-    shape("path", { class: "behind", d: shaft }),
     shape("path", { class: "head", d: ARROWHEAD, transform }),
+    shape("path", { class: "behind", d: shaft }),
   );
 }
 

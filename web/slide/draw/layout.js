@@ -38,6 +38,8 @@ export class Wire {
   length = 0;
   /** @type {Wire | undefined} */
   #beside;
+  /** @type {Map<string, Wire>} */
+  #turned = new Map();
 
   /** @param {Point[]} points */
   constructor(points) {
@@ -64,6 +66,19 @@ export class Wire {
   /** Whether it passes through an area. @param {Rect} area */
   crosses(area) {
     return this.points.some(({ x, y }) => overlaps({ x, y, width: 0, height: 0 }, area, 0));
+  }
+
+  /**
+   * The same way, but to an end that has moved by a vector.
+   * @type {(right: number, down: number) => Wire}
+   */
+  turned(right, down) {
+    const key = `${right} ${down}`;
+    const share = 1 / (this.points.length - 1);
+    const wire = this.#turned.get(key) ?? Object.assign(new Wire(this.points.map(({ x, y }, nth) =>
+      ({ x: x + right * nth * share, y: y + down * nth * share }))), { label: this.label });
+    this.#turned.set(key, wire);
+    return wire;
   }
 
   /** The same way, one label above it or to its right. @param {number} letter the font size */

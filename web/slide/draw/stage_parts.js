@@ -7,6 +7,7 @@ const CONTENT_CLASSES = {
   "has-trail": ".trail",
   "has-arrival": ".trail[data-course=arrived]",
   "has-refusal": ".trail.refusal",
+  "has-verdict": ".verdict",
   "frames-blame": ".layer .blamed",
   "many-ready": ".ready ~ .ready ~ .ready",
 };

@@ -141,7 +141,7 @@ impl Camera<'_> {
             time_ms,
             ended: &[],
             meant: &[],
-            is_ending: false,
+            is_own: false,
             origin_ms: time_ms,
         });
         let line = Line {
@@ -264,7 +264,7 @@ impl Camera<'_> {
             time_ms,
             ended: &Vec::from_iter(past.iter().filter(is_visible)),
             meant: &meant,
-            is_ending: sentence.kind == SentenceKind::Ending,
+            is_own: true,
             origin_ms: 0,
         })
     }

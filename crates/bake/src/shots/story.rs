@@ -250,7 +250,7 @@ impl Camera<'_> {
             time_ms,
             ended: &lost,
             meant: &[],
-            is_ending: false,
+            is_own: false,
             origin_ms: 0,
         })
     }

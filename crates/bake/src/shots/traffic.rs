@@ -34,7 +34,7 @@ struct MessageKey {
     state: &'static str,
     is_meant: bool,
     is_stopped: bool,
-    is_left_over: bool,
+    is_in_inbox: bool,
 }
 
 /// The messages of a film, once they have been painted.
@@ -53,8 +53,8 @@ pub(super) struct TrafficMoment<'a> {
     pub ended: &'a [&'a Event],
     /// The messages that the sentence is about.
     pub meant: &'a [EnvelopeId],
-    /// Whether the sentence is the run's ending.
-    pub is_ending: bool,
+    /// Whether the run is the reader's own.
+    pub is_own: bool,
     /// The time of the run that the film calls 0. A poster shows a later moment at the opening.
     pub origin_ms: u32,
 }
@@ -95,7 +95,7 @@ impl<'a> Traffic<'a> {
         let picture = &self.storyboard.scene().picture;
         let flight = envelope_to_flight(picture, play, envelope, status)?;
 
-        let classes = list_classes(picture, self.storyboard.looks(), &flight, "token dart");
+        let classes = list_classes(picture, self.storyboard.looks(), &flight, "token");
         let mut style = BTreeMap::from([("class", classes)]);
         style.extend(
             flight
@@ -160,19 +160,19 @@ impl<'a> Traffic<'a> {
             let meets_wall = is_split_off(envelope.from) != is_split_off(envelope.to);
             let is_stopped = is_halted || (meets_wall && !status.is_at_receiver());
             let is_meant = moment.meant.contains(&envelope.id);
-            let is_left_over = moment.is_ending && status == FlightStatus::Waiting;
+            let is_in_inbox = moment.is_own && status == FlightStatus::Waiting && !is_meant;
             keys.push(MessageKey {
                 message,
                 state: status.name(),
                 is_meant,
                 is_stopped,
-                is_left_over,
+                is_in_inbox,
             });
             list.push(MovingMessage {
                 flight,
                 is_meant,
                 is_stopped,
-                is_left_over,
+                is_in_inbox,
             });
         }
         self.add_list(keys, list)

@@ -1,7 +1,8 @@
 //! Turns the cause of a violation into marks around its values, and a bracket that joins its
-//! actors.
+//! actors. If a judge has words for their disagreement, these stand at the bracket.
 
 use crate::frame::actors::padded_value_rect;
+use crate::frame::brackets::draw_bracket;
 use crate::frame::occupied::ItemKind;
 use crate::frame::placer::{Layer, Placer};
 use crate::geometry::polyline::Polyline;
@@ -64,6 +65,13 @@ impl Placer<'_> {
             }
         }
 
+        if blame.has_verdict
+            && let Some(verdict) = self.place_verdict()
+        {
+            self.add(Layer::Blame, Path::new().set("d", path));
+            return self.add(Layer::Blame, verdict);
+        }
+
         // The actors share one sign on a bracket, or else each has its own.
         let mut signs = Vec::new();
         if let Some(BlameBracket { lines, sign }) = self.join_with_bracket(&actors) {
@@ -79,6 +87,27 @@ impl Placer<'_> {
             self.occupied.add(area, ItemKind::Shape, "");
             self.add(Layer::Blame, draw_sign(symbol, area));
         }
+    }
+
+    /// Reserves and draws the verdict of the judge that compares the actors of a lane, if it has
+    /// room. It is about all of them, so its bracket joins them all.
+    pub(super) fn place_verdict(&mut self) -> Option<Group> {
+        let comparison = self.picture.traffic().comparison.as_ref()?;
+        let actors = Vec::from_iter(self.picture.cast().actors_of_role(comparison.role));
+
+        let (occupied, brackets) = (self.occupied.clone(), self.brackets.clone());
+        let mut lines = self.add_bracket(&actors)?;
+        let Some(plate) = self.find_plate_at_own_bracket(&comparison.verdict, &actors) else {
+            (self.occupied, self.brackets) = (occupied, brackets);
+            return None;
+        };
+        let plate = self.grow_into_pill(plate, self.bounds_of(&actors)?, &actors);
+        lines.extend(self.add_stem(plate.area, &actors));
+        self.occupied
+            .add(plate.area, ItemKind::Plate, &comparison.verdict);
+
+        let group = Group::new().set("class", "callout bad verdict");
+        Some(plate.draw(group.add(draw_bracket(&lines))))
     }
 
     /// Returns whether the values that differ are in a grid below the cards, where the player
@@ -122,7 +151,7 @@ impl Placer<'_> {
         let side = self.bracket_side(actors)?;
         let cards = self.bounds_of(actors)?;
 
-        let depth = bracket_depth(1 + self.count_brackets(actors[0].role), self.layout.font());
+        let depth = bracket_depth(self.level_for(actors), self.layout.font());
         let sign = self.sign_rect(cards.grown(depth).project(side, cards.centre()));
         if !self.occupied.is_free(sign, -SIGN_OVERLAP_MAX) {
             return None;

@@ -1,12 +1,14 @@
-//! Stacks the brackets beside a lane, with which sets, callouts and violations join their actors.
+//! Places the brackets beside a lane, with which sets, callouts and violations join their actors.
+//!
+//! Two brackets are equally far from the cards if one ends where the other begins, or before that.
+//! Otherwise, the later one goes around the earlier.
 
-use crate::frame::placer::Placer;
+use crate::frame::placer::{PlacedBracket, Placer};
 use crate::frame::plate::CLEARANCE;
 use crate::geometry::polyline::{self, Polyline};
 use crate::geometry::{Rect, Side, point};
 use crate::layout::note::{Plate, bracket_depth};
-use crate::number::count_to_i32;
-use crate::parts::bracket;
+use crate::parts::bracket::{self, BracketEnd};
 use scene::cast::{Actor, RoleIndex};
 use svg::node::element::Path;
 
@@ -25,91 +27,172 @@ impl Placer<'_> {
         self.layout.shapes().note_side(role)
     }
 
-    /// Reserves a bracket outside of the earlier ones of its lane, and returns its lines.
+    /// Reserves a bracket that keeps clear of the earlier ones of its lane, and returns its lines.
     pub(super) fn add_bracket(&mut self, members: &[Actor]) -> Option<Vec<Polyline>> {
         let side = self.bracket_side(members)?;
         let mut members = members.to_vec();
         members.sort_unstable();
-        let level = 1 + self.count_brackets(members[0].role);
-        let lines = bracket::trace(&self.list_runs(&members), side, level, self.layout.font());
+        let level = self.level_for(&members);
+        let ends = self.choose_ends(&members);
+        let runs = self.list_runs(&members);
+        let lines = bracket::trace(&runs, ends, side, level, self.layout.font());
 
-        self.brackets.push(members);
         for line in &lines {
             self.occupied.add_line(line.clone());
         }
+        self.brackets.push(PlacedBracket {
+            members,
+            level,
+            lines: lines.clone(),
+        });
         Some(lines)
     }
 
-    pub(super) fn count_brackets(&self, role: RoleIndex) -> i32 {
-        let brackets = self.brackets.iter();
-        count_to_i32(brackets.filter(|members| members[0].role == role).count())
+    /// Returns the level that a new bracket around these actors gets.
+    pub(super) fn level_for(&self, members: &[Actor]) -> i32 {
+        let [first, last] = span(members);
+        let in_the_way = self.brackets.iter().filter(|other| {
+            let [other_first, other_last] = span(&other.members);
+            let is_apart = last < other_first || other_last < first;
+            !is_apart && !follows(members, &other.members) && !follows(&other.members, members)
+        });
+        1 + in_the_way.map(|other| other.level).max().unwrap_or(0)
     }
 
-    /// Finds the place for a text beyond the brackets, level with some of their members. If it
-    /// would touch the next actors there, it interrupts its bracket instead.
+    /// Returns the level of the outermost bracket of a lane, or 0.
+    pub(super) fn outer_level(&self, role: RoleIndex) -> i32 {
+        let brackets = self.brackets.iter();
+        let of_lane = brackets.filter(|bracket| bracket.members[0].role == role);
+        of_lane.map(|bracket| bracket.level).max().unwrap_or(0)
+    }
+
+    /// Finds the place for a text at the bracket of these actors, or else opposite of it.
     pub(super) fn find_plate_at_bracket<'t>(
         &self,
         text: &'t str,
         members: &[Actor],
     ) -> Option<Plate<'t>> {
         let side = self.bracket_side(members)?;
+        let opposite = self.longest_run(members)?.grown(OPPOSITE_GAP);
+        self.find_plate_at_own_bracket(text, members)
+            .or_else(|| self.find_plate_beyond_brackets(text, members))
+            .or_else(|| self.find_plate_beside(text, opposite, side.opposite()))
+    }
+
+    /// Finds a place in which a text plainly belongs to the bracket of these actors: beyond it, or
+    /// in its line if it would touch the next actors there.
+    pub(super) fn find_plate_at_own_bracket<'t>(
+        &self,
+        text: &'t str,
+        members: &[Actor],
+    ) -> Option<Plate<'t>> {
+        self.find_plate_beyond_brackets(text, members)
+            .filter(|plate| !self.is_at_another_card(plate.area, members))
+            .or_else(|| self.find_plate_on_bracket(text, members))
+    }
+
+    /// Reserves and returns the short line from the bracket of these actors to a plate beyond it.
+    pub(super) fn add_stem(&mut self, plate: Rect, members: &[Actor]) -> Option<Polyline> {
+        let side = self.bracket_side(members)?;
+        let outline = polyline::bounds(self.find_bracket(members)?.longest_line());
+        let end = plate.project(side.opposite(), plate.centre());
+        let start = outline.project(side, end);
+
+        let is_level = outline.grown(1).contains(Rect::from_point(start));
+        let is_beyond = start.moved(side, start.distance_to(end)) == end;
+        if !is_level || !is_beyond {
+            return None;
+        }
+        self.occupied.add_line(vec![start, end]);
+        Some(vec![start, end])
+    }
+
+    /// Returns which ends of a bracket leave room for another one of this moment.
+    fn choose_ends(&self, members: &[Actor]) -> [BracketEnd; 2] {
+        let overlay = self.moment.overlay;
+        let sets = overlay.outlines.iter().map(|set| &set.members);
+        let callouts = overlay.callouts.iter().map(|callout| &callout.actors);
+        let blamed = overlay.blame.iter().map(|blame| &blame.actors);
+
+        let mut ends = [BracketEnd::Around; 2];
+        for other in sets.chain(callouts).chain(blamed) {
+            if self.bracket_side(other).is_none() {
+                continue;
+            }
+            if follows(members, other) {
+                ends[0] = BracketEnd::Shared;
+            }
+            if follows(other, members) {
+                ends[1] = BracketEnd::Shared;
+            }
+        }
+        ends
+    }
+
+    /// Returns the last bracket that joins all of these actors.
+    fn find_bracket(&self, members: &[Actor]) -> Option<&PlacedBracket> {
+        let mut brackets = self.brackets.iter();
+        brackets.rfind(|bracket| members.iter().all(|actor| bracket.members.contains(actor)))
+    }
+
+    /// Finds the place beyond the brackets, level with some of their members.
+    fn find_plate_beyond_brackets<'t>(
+        &self,
+        text: &'t str,
+        members: &[Actor],
+    ) -> Option<Plate<'t>> {
+        let side = self.bracket_side(members)?;
         // Beside an actor that the bracket skips, it would seem to be about that one.
-        let longest = self.list_runs(members).into_iter().max_by_key(Vec::len)?;
-        let cards = Rect::enclosing(&longest)?;
+        let cards = self.longest_run(members)?;
 
         // It moves out from its own bracket only if later ones are in the way.
-        let own = self.list_brackets_around(members);
-        let n_brackets = self.count_brackets(members[0].role);
-        let level = own.last().map_or(n_brackets, |(level, _)| *level);
-        let beyond = (level..=n_brackets).find_map(|level| {
+        let outer_level = self.outer_level(members[0].role);
+        let own = self.find_bracket(members);
+        (own.map_or(outer_level, |own| own.level)..=outer_level).find_map(|level| {
             let depth = bracket_depth(level, self.layout.font());
             self.find_plate_beside(text, cards.grown(depth), side)
-        });
-        let is_plain = |plate: &Plate<'_>| !self.is_at_another_card(plate.area, members);
-        if beyond.as_ref().is_some_and(is_plain) {
-            return beyond;
-        }
-        self.find_plate_on_bracket(text, members)
-            .or(beyond)
-            .or_else(|| self.find_plate_beside(text, cards.grown(OPPOSITE_GAP), side.opposite()))
+        })
     }
 
-    /// Lists the brackets that join all of these actors, each with its level.
-    fn list_brackets_around(&self, members: &[Actor]) -> Vec<(i32, &Vec<Actor>)> {
-        let brackets = self.brackets.iter();
-        let of_lane = brackets.filter(|joined| joined[0].role == members[0].role);
-        (1..)
-            .zip(of_lane)
-            .filter(|(_, joined)| members.iter().all(|member| joined.contains(member)))
-            .collect()
-    }
-
-    /// Finds a place in the line of the one bracket below these actors, between its two ends.
+    /// Finds a place in the line of the bracket below these actors, between its two ends.
     fn find_plate_on_bracket<'t>(&self, text: &'t str, members: &[Actor]) -> Option<Plate<'t>> {
-        let side = self.bracket_side(members)?;
-        let (Side::Below, &[(level, joined)]) = (side, &self.list_brackets_around(members)[..])
-        else {
+        let own = self.find_bracket(members)?;
+        // In one of several brackets that hold more, it would seem to name that one.
+        let holders = self
+            .brackets
+            .iter()
+            .filter(|it| it.members.contains(&members[0]));
+        let is_plain = members.len() == own.members.len() || holders.count() == 1;
+        if self.bracket_side(members)? != Side::Below || !is_plain {
             return None;
-        };
-        let run = self.list_runs(joined).into_iter().max_by_key(Vec::len)?;
-        let own_lines = bracket::trace(&[run], side, level, self.layout.font());
-        let ends = polyline::bounds(&own_lines[0]);
+        }
+        let ends = polyline::bounds(own.longest_line());
         let is_free = |area: Rect| {
             let mut lines = self.occupied.lines.iter().filter(|line| !line.is_faint);
             self.occupied.is_free(area, CLEARANCE)
                 && !self.occupied.continues_heading(area)
-                && !lines.any(|line| line.crosses(area) && !own_lines.contains(&line.points))
+                && !lines.any(|line| line.crosses(area) && !own.lines.contains(&line.points))
         };
 
         self.list_plates(text).into_iter().find_map(|plate| {
             let leeway = (ends.width - plate.area.width - self.font_size) / 2;
+            // If it can, it keeps clear of the cards' borders, which may be thick.
+            let lowered = ends.top() + plate.area.height / 2 + CLEARANCE;
             let area = (0..=leeway)
                 .step_by(SLIDE_STEP)
                 .flat_map(|offset| [offset, -offset])
-                .map(|offset| plate.area.shifted(point(ends.x + offset, ends.bottom())))
+                .flat_map(|offset| {
+                    [lowered.max(ends.bottom()), ends.bottom()].map(|y| point(ends.x + offset, y))
+                })
+                .map(|centre| plate.area.shifted(centre))
                 .find(|area| is_free(*area))?;
             Some(Plate { area, ..plate })
         })
+    }
+
+    /// Returns the bounding box of the most members that stand next to each other.
+    fn longest_run(&self, members: &[Actor]) -> Option<Rect> {
+        Rect::enclosing(&self.list_runs(members).into_iter().max_by_key(Vec::len)?)
     }
 
     /// Groups the cards of those members that stand next to each other.
@@ -118,6 +201,31 @@ impl Placer<'_> {
         let runs = members.chunk_by(|one, next| one.number + 1 == next.number);
         runs.map(|run| run.iter().map(card_of).collect()).collect()
     }
+}
+
+impl PlacedBracket {
+    fn longest_line(&self) -> &Polyline {
+        let longest = self.lines.iter().max_by_key(|line| polyline::length(line));
+        longest.expect("a bracket has a line")
+    }
+}
+
+/// Returns the first and the last of some actors.
+fn span(members: &[Actor]) -> [Option<&Actor>; 2] {
+    [members.iter().min(), members.iter().max()]
+}
+
+/// Returns whether the bracket of `later` begins at the actor at which that of `earlier` ends. An
+/// actor that is a run by itself needs both halves of its card.
+fn follows(later: &[Actor], earlier: &[Actor]) -> bool {
+    let ([Some(first), _], [_, Some(last)]) = (span(later), span(earlier)) else {
+        return false;
+    };
+    let has_neighbour = |members: &[Actor]| {
+        let mut numbers = members.iter().map(|member| member.number);
+        numbers.any(|number| number.abs_diff(first.number) == 1)
+    };
+    first == last && has_neighbour(later) && has_neighbour(earlier)
 }
 
 pub(super) fn draw_bracket(lines: &[Polyline]) -> Path {

@@ -13,24 +13,16 @@ use crate::frame::plate::pointer_ends;
 use crate::frame::targets::Targets;
 use crate::geometry::polyline::{self, Polyline};
 use crate::geometry::{Rect, Side};
-use crate::layout::note::{Plate, bracket_depth};
-use crate::layout::shapes::HeaderId;
+use crate::layout::note::Plate;
 use scene::appearance::callout::Callout;
 use scene::cast::Actor;
 use scene::diagram::DiagramKind;
-use svg::node::element::Group;
 
 /// The words of a callout in their place.
-struct CalloutPlace<'t> {
-    plate: Plate<'t>,
+pub(super) struct CalloutPlace<'t> {
+    pub plate: Plate<'t>,
     /// The areas to which pointers lead from there.
-    pointed_at: Vec<Rect>,
-}
-
-/// A part of a card, and the side of it on which a callout may stand.
-struct CalloutAnchor {
-    area: Rect,
-    side: Side,
+    pub pointed_at: Vec<Rect>,
 }
 
 impl Placer<'_> {
@@ -43,7 +35,7 @@ impl Placer<'_> {
     fn place_callout(&mut self, callout: &Callout, targets: Targets) {
         let text = &callout.text;
         let tone = NoteTone::from_text(text);
-        let mut group = Group::new().set("class", tone.class());
+        let mut group = self.group_for_callout(tone, &callout.actors);
         for frame in &targets.frames {
             if let Some(drawn) = self.draw_value_frame("frame", *frame) {
                 group = group.add(drawn);
@@ -76,16 +68,19 @@ impl Placer<'_> {
                 .or(place);
         }
 
-        lines.extend(targets.bracket.unwrap_or_default());
+        if let Some(place) = &mut place
+            && let Some(subject) = Rect::enclosing(&targets.areas)
+        {
+            place.plate = self.grow_into_pill(place.plate.clone(), subject, &callout.actors);
+        }
+        if let Some(bracket) = targets.bracket {
+            lines.extend(bracket);
+            let plate = place.as_ref().map(|place| place.plate.area);
+            lines.extend(plate.and_then(|plate| self.add_stem(plate, &callout.actors)));
+        }
         if let Some(CalloutPlace { plate, pointed_at }) = place {
             for target in pointed_at {
-                let [start, end] = pointer_ends(plate.area, target, self.font_size);
-                // Without a border between them, a level pointer would read as a minus, and the
-                // words as a part of the value beside them.
-                if (end.x - start.x).abs() > (end.y - start.y).abs() {
-                    group = group.set("class", format!("{} sideways", tone.class()));
-                }
-                let pointer = vec![start, end];
+                let pointer = pointer_ends(plate.area, target, self.font_size).to_vec();
                 self.occupied.add_line(pointer.clone());
                 lines.push(pointer);
             }
@@ -125,10 +120,13 @@ impl Placer<'_> {
 
         let own = registers.iter().position(|shown| shown.register == name)?;
         let nearest = (0..registers.len()).filter_map(gap_to).min()?;
-        // A callout at the side of a row is level with its value.
-        let value = padded_value_rect(self.picture, self.layout, actor, own)?;
-        let is_level = (value.top()..=value.bottom()).contains(&end.y);
-        let is_at_another = !is_level && nearest < gap_to(own)?;
+        // A callout at the side of a row is level with its value. In a table, so are the others.
+        let is_level = |index| {
+            let value = padded_value_rect(self.picture, self.layout, actor, index);
+            value.is_some_and(|value| (value.top()..=value.bottom()).contains(&end.y))
+        };
+        let is_own_row = (0..registers.len()).all(|index| is_level(index) == (index == own));
+        let is_at_another = !is_own_row && nearest < gap_to(own)?;
         let words = callout.text.trim_start_matches(['✓', '✕', ' ']);
         let sign = &callout.text[..callout.text.len() - words.len()];
         is_at_another.then(|| format!("{sign}{}: {words}", registers[own].name))
@@ -273,120 +271,5 @@ impl Placer<'_> {
             plate,
             pointed_at: Vec::new(),
         })
-    }
-
-    /// Finds the place beside an actor of a lane, level with one of its values if that is given.
-    fn find_place_at_card<'t>(
-        &self,
-        text: &'t str,
-        actor: Actor,
-        value: Option<Rect>,
-    ) -> Option<CalloutPlace<'t>> {
-        let card = self.layout.actor_rect_without_bubble(actor);
-        // If its row goes on in a grid, the far end of that would be nowhere near.
-        if card != self.layout.whole_rect(actor) {
-            return None;
-        }
-        // Nor is the card near a cell of the grid below it.
-        if value.is_some_and(|value| !value.overlaps(card, 0)) {
-            return None;
-        }
-        let note_side = self.layout.shapes().note_side(actor.role)?;
-        let first_heading = HeaderId {
-            role: actor.role,
-            slot: 0,
-        };
-        let is_table_row =
-            self.layout.shapes().header(first_heading).is_some() && !self.layout.is_tall();
-        let mut anchors = self.list_anchors(card, value, note_side);
-        // Beside a table row, a callout would seem to be about the value at that end.
-        if let Some(value) = value.filter(|_| is_table_row) {
-            let area = Rect {
-                x: value.x,
-                width: value.width,
-                ..card
-            };
-            anchors.splice(
-                0..0,
-                [Side::Below, Side::Above].map(|side| CalloutAnchor { area, side }),
-            );
-            let far_side = if value.centre().x > card.centre().x {
-                Side::Left
-            } else {
-                Side::Right
-            };
-            anchors.retain(|anchor| anchor.side != far_side);
-        }
-        // On that side, a pointer would cross the bracket of a violation.
-        let has_bracket = self.brackets.iter().any(|members| members.contains(&actor));
-        if has_bracket && self.moment.overlay.blame.is_some() {
-            anchors.sort_by_key(|anchor| anchor.side == note_side);
-        }
-
-        // Without room for a pointer, the plate touches its card. Only if all else fails does it
-        // touch another.
-        let depth = bracket_depth(self.count_brackets(actor.role).max(1), self.layout.font());
-        for (gap, may_touch) in [(depth, false), (0, false), (depth, true), (0, true)] {
-            for &CalloutAnchor { area, side } in &anchors {
-                let beyond_gap = Rect::from_centre(area.centre().moved(side, gap), area.size());
-                let Some(plate) = self.find_plate_beside(text, beyond_gap, side) else {
-                    continue;
-                };
-                if !may_touch && self.is_at_another_card(plate.area, &[actor]) {
-                    continue;
-                }
-
-                // From the left or right, the pointer meets the card at the height of the value.
-                let target = match value {
-                    Some(value) if matches!(side, Side::Left | Side::Right) => {
-                        Rect::from_point(card.project(side, value.centre()))
-                    }
-                    _ => area,
-                };
-                let pointer = pointer_ends(plate.area, target, self.font_size);
-                if !self.occupied.covers_text(polyline::bounds(&pointer)) {
-                    return Some(CalloutPlace {
-                        plate,
-                        pointed_at: vec![target],
-                    });
-                }
-            }
-        }
-        None
-    }
-
-    /// Lists where a callout may stand at a card. Places next to the value come before those for
-    /// the whole card, and within each kind, the side that has room for notes comes first.
-    fn list_anchors(&self, card: Rect, value: Option<Rect>, note_side: Side) -> Vec<CalloutAnchor> {
-        let mut anchors = Vec::new();
-        if let Some(value) = value {
-            let row = Rect {
-                y: value.y,
-                height: 0,
-                ..card
-            };
-            for side in [Side::Right, Side::Left] {
-                anchors.push(CalloutAnchor { area: row, side });
-            }
-
-            let is_in_last_row = card.bottom() - value.bottom() < self.font_size;
-            if is_in_last_row {
-                let column = Rect {
-                    x: value.x,
-                    width: value.width,
-                    ..card
-                };
-                anchors.push(CalloutAnchor {
-                    area: column,
-                    side: Side::Below,
-                });
-            }
-            anchors.sort_by_key(|anchor| anchor.side != note_side);
-        }
-
-        for side in [note_side, note_side.opposite()] {
-            anchors.push(CalloutAnchor { area: card, side });
-        }
-        anchors
     }
 }

@@ -62,11 +62,11 @@ mod cost {
     /// For covering or crowding the point at which an arc leaves its sender.
     pub(crate) const HIDES_START_OF_ARC: i32 = 300;
     pub(crate) const HIDES_ARROWHEAD: i32 = 500;
-    /// For the wire of each other message that the label speaks for.
-    pub(crate) const HIDES_RELATED_WIRE: i32 = 60;
-    pub(crate) const HIDES_OTHER_LINE: i32 = 600;
+    pub(crate) const HIDES_OTHER_LINE: i32 = 900;
     /// Where the wires between peers cross, a label would look like one more of them.
     pub(crate) const HIDES_CROSSING: i32 = 150;
+    /// For reaching in between two cards of a lane.
+    pub(crate) const BETWEEN_CARDS: i32 = 150;
     pub(crate) const HIDES_PANEL_EDGE: i32 = 260;
     pub(crate) const HIDES_BACKGROUND: i32 = 260;
 }
@@ -97,8 +97,10 @@ struct SampledWire<'a> {
     corners: &'a [Point],
     /// Evenly spaced points on it, including both ends.
     samples: Vec<Point>,
-    /// The wires of the other messages that the label speaks for.
-    related: Vec<&'a Polyline>,
+    /// The wires of its copies. Where one runs along with it, they are one line.
+    copies: Vec<&'a Polyline>,
+    /// The wires of the messages that it refuses, for which a label with a reason speaks, too.
+    refused: Vec<&'a Polyline>,
 }
 
 /// A position on or beside a wire, which may be occupied.
@@ -117,15 +119,12 @@ impl Placer<'_> {
         copies: &[usize],
         wires: &[Polyline],
     ) -> Option<LabelPlace> {
-        // A label with a reason also speaks for the message that is refused.
         let flights = self.moment.flights;
         let Flight { from, to, .. } = flights[copies[0]];
         let is_answered = |index: &usize| flights[*index].from == to && flights[*index].to == from;
-        let related: Vec<usize> = match pill.reason {
-            Some(_) => (0..wires.len()).filter(is_answered).collect(),
-            None => copies.to_vec(),
-        };
-        let sample = |index: &usize| sample_wire(*index, &related, wires);
+        let mut refused = Vec::from_iter((0..wires.len()).filter(is_answered));
+        refused.retain(|_| pill.reason.is_some());
+        let sample = |index: &usize| sample_wire(*index, copies, &refused, wires);
         let sampled_wires: Vec<SampledWire<'_>> = copies.iter().map(sample).collect();
 
         let mut best = None;
@@ -151,7 +150,7 @@ impl Placer<'_> {
                         continue;
                     }
 
-                    total += self.cost_of_hiding_lines(position.area, wire);
+                    total += self.cost_of_hiding_lines(&position, wire);
                     total += self.cost_of_surroundings(&position, wire.index);
                     total += self.cost_of_ambiguity(&position, wire.corners, copies, wires);
                     if total < best_cost {
@@ -221,7 +220,8 @@ impl Placer<'_> {
         if self.is_lost_on_long_arc(index) || self.is_cross(index) {
             return PAST_BYSTANDERS_PERCENT;
         }
-        if from.role == to.role {
+        // Copies share the middle of a trunk, so one label there speaks for all.
+        if from.role == to.role || self.layout.route(from, to).len() > 2 {
             return MIDDLE_PERCENT;
         }
 
@@ -266,7 +266,8 @@ impl Placer<'_> {
     }
 
     /// Returns what it costs that a label hides a part of its own wire, or of other lines.
-    fn cost_of_hiding_lines(&self, area: Rect, wire: &SampledWire<'_>) -> i32 {
+    fn cost_of_hiding_lines(&self, position: &WirePosition, wire: &SampledWire<'_>) -> i32 {
+        let area = position.area;
         let hides = |place: &Point, gap| area.overlaps(Rect::from_point(*place), gap);
         let hidden = wire.samples.iter().filter(|place| hides(place, LABEL_GAP));
         let n_excess = (count_to_i32(hidden.count()) - FREELY_HIDDEN_STEPS).max(0);
@@ -289,15 +290,12 @@ impl Placer<'_> {
             total += cost::HIDES_START_OF_ARC;
         }
 
-        // The other lines include the related wires, which then get a discount.
-        let n_others = (self.occupied.count_lines(area) - i32::from(is_on_wire)).max(0);
-        total += cost::HIDES_OTHER_LINE * n_others;
-        for related in &wire.related {
-            if polyline::crosses(related, area) {
-                total -= cost::HIDES_OTHER_LINE - cost::HIDES_RELATED_WIRE;
-            }
-        }
-        total
+        let spot = Rect::from_point(point_at(wire.corners, position.percent)).grown(LABEL_GAP);
+        let along = wire.copies.iter().filter(|it| polyline::crosses(it, spot));
+        let own = along.chain(&wire.refused);
+        let n_own = count_to_i32(own.filter(|it| polyline::crosses(it, area)).count());
+        let n_others = self.occupied.count_lines(area) - n_own - i32::from(is_on_wire);
+        total + cost::HIDES_OTHER_LINE * n_others.max(0)
     }
 
     fn cost_of_surroundings(&self, position: &WirePosition, index: usize) -> i32 {
@@ -315,6 +313,16 @@ impl Placer<'_> {
         let surroundings = area.grown(self.font_size / 2);
         if is_in_circle && self.occupied.count_faint_lines(surroundings) > 1 {
             total += cost::HIDES_CROSSING;
+        }
+        let is_in_lane = |role| {
+            let actors = self.picture.cast().actors_of_role(role);
+            let lane = actors
+                .map(|actor| self.layout.actor_rect(actor))
+                .reduce(Rect::union);
+            lane.is_some_and(|lane| lane.overlaps(area, 0))
+        };
+        if from.role != to.role && self.picture.cast().roles().any(is_in_lane) {
+            total += cost::BETWEEN_CARDS;
         }
         if position.is_beside_wire && self.is_near_bystander(area, index) {
             total += cost::NEAR_BYSTANDER;
@@ -368,15 +376,21 @@ fn gap_to_wire(label: Rect, wire: &[Point]) -> i32 {
         .unwrap_or(label.width)
 }
 
-fn sample_wire<'a>(index: usize, related: &[usize], wires: &'a [Polyline]) -> SampledWire<'a> {
+fn sample_wire<'a>(
+    index: usize,
+    copies: &[usize],
+    refused: &[usize],
+    wires: &'a [Polyline],
+) -> SampledWire<'a> {
     let corners = &wires[index];
     let samples = (0..=WIRE_STEPS).map(|step| point_at(corners, 100 * step / WIRE_STEPS));
-    let others = related.iter().filter(|other| **other != index);
+    let others = copies.iter().filter(|other| **other != index);
     SampledWire {
         index,
         corners,
         samples: samples.collect(),
-        related: others.map(|other| &wires[*other]).collect(),
+        copies: others.map(|other| &wires[*other]).collect(),
+        refused: refused.iter().map(|other| &wires[*other]).collect(),
     }
 }
 
@@ -426,7 +440,7 @@ fn flags_at_step(samples: &[Point], step: usize, size: Size) -> [WirePosition; 6
 }
 
 /// Returns the position on one sample of a wire, and those at a right angle to the wire there.
-fn positions_at_step(samples: &[Point], step: usize, size: Size) -> [WirePosition; 5] {
+fn positions_at_step(samples: &[Point], step: usize, size: Size) -> [WirePosition; 6] {
     let along = samples[step + 1] - samples[step - 1];
     let length = along.distance_to(ORIGIN).max(1);
     let rightwards = if along.x < 0 { -along } else { along };
@@ -439,6 +453,8 @@ fn positions_at_step(samples: &[Point], step: usize, size: Size) -> [WirePositio
 
     let distances = [
         (0, 0),
+        // On a trunk at the lower edge of the picture, it has to rise a little.
+        (touching * 2 / 5, cost::OFF_CENTRE),
         (near, cost::ABOVE_WIRE),
         (-near, cost::BELOW_WIRE),
         (far, cost::FAR_FROM_WIRE),
@@ -450,7 +466,7 @@ fn positions_at_step(samples: &[Point], step: usize, size: Size) -> [WirePositio
         WirePosition {
             percent,
             area: Rect::from_centre(samples[step] + offset, size),
-            is_beside_wire: offset != ORIGIN,
+            is_beside_wire: distance.abs() > touching,
             cost,
         }
     })

@@ -3,11 +3,11 @@
 //!
 //! A message is identified by its index, which is the same among the flights and among the wires.
 
-use crate::frame::labels::MIDDLE_PERCENT;
+use crate::frame::labels::{LABEL_GAP, MIDDLE_PERCENT};
 use crate::frame::occupied::ItemKind;
 use crate::frame::placer::{Layer, Placer};
-use crate::geometry::Rect;
 use crate::geometry::polyline::{self, Polyline, point_at};
+use crate::geometry::{Point, Rect};
 use crate::parts::messages::{
     Pill, draw_token, draw_trail, draw_trail_behind, token_size, with_style,
 };
@@ -276,6 +276,10 @@ impl Placer<'_> {
         }
 
         let texts = self.occupied.list_bare_texts();
+        let rests = labels
+            .values()
+            .map(|it| (it.index, point_at(&wires[it.index], it.percent)));
+        let rests = Vec::from_iter(rests);
         let mut trails = Group::new();
         let mut marks = Group::new();
         for (index, flight) in flights.iter().enumerate() {
@@ -292,7 +296,7 @@ impl Placer<'_> {
             // A message that has not arrived has come as far as its label or its token.
             let mut percent = 100;
             if !flight.status.is_at_receiver() {
-                mark = mark.or_else(|| self.place_token(index, wires));
+                mark = mark.or_else(|| self.place_token(index, wires, &rests));
                 percent = mark.as_ref().map_or(MIDDLE_PERCENT, |mark| mark.percent);
             }
             if flight.status.is_on_its_way() {
@@ -326,13 +330,31 @@ impl Placer<'_> {
     }
 
     /// Puts the token of a message on its wire. If texts take all of that, the arrow has to do.
-    fn place_token(&mut self, index: usize, wires: &[Polyline]) -> Option<WireMark> {
+    /// `rests` has the points at which the messages with labels are.
+    fn place_token(
+        &mut self,
+        index: usize,
+        wires: &[Polyline],
+        rests: &[(usize, Point)],
+    ) -> Option<WireMark> {
         let wire = &wires[index];
         let size = token_size(self.font_size);
         let area_at = |percent| Rect::from_centre(point_at(wire, percent), size);
-        let preferred = self.preferred_percent(index);
-
         let percents = (1..100 / TOKEN_STEP_PERCENT).map(|step| step * TOKEN_STEP_PERCENT);
+
+        // On a line that it shares with a copy, it stays behind that copy's label.
+        let flights = self.moment.flights;
+        let shared = rests.iter().find(|(other, rest)| {
+            are_copies(&flights[*other], &flights[index])
+                && polyline::crosses(wire, Rect::from_point(*rest).grown(LABEL_GAP))
+        });
+        let limit = shared.and_then(|(_, rest)| {
+            let distance = |percent: &i32| point_at(wire, *percent).distance_to(*rest);
+            percents.clone().min_by_key(distance)
+        });
+        let preferred = limit.unwrap_or_else(|| self.preferred_percent(index));
+
+        let percents = percents.filter(|percent| *percent <= limit.unwrap_or(100));
         let candidates = percents.filter(|percent| !self.occupied.covers_text(area_at(*percent)));
         let percent = candidates.min_by_key(|&percent| {
             let area = area_at(percent);

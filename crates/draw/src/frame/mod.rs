@@ -26,6 +26,7 @@
 //! `slots` finds places for the reader's own runs, whose moments are not known ahead.
 
 mod actors;
+mod at_card;
 mod blame;
 mod brackets;
 mod callouts;
@@ -35,8 +36,10 @@ mod messages;
 mod notes;
 pub mod occupied;
 mod outline;
+mod pill;
 pub mod placer;
 mod plate;
+mod ports;
 mod queues;
 mod reason;
 mod replaced;

@@ -66,7 +66,7 @@ impl Placer<'_> {
         for note in notes {
             // A note takes a second line only if it is wider than the picture.
             let forms = list_forms(&note.text).into_iter();
-            let plates = forms.map(|lines| Plate::new(lines, font_size));
+            let plates = forms.map(|lines| Plate::pill(lines, font_size));
             let overflow = |plate: &Plate<'_>| (plate.area.width - width_max).max(0);
             let Some(plate) = plates.min_by_key(overflow) else {
                 continue;

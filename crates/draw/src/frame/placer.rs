@@ -3,6 +3,7 @@
 use crate::frame::actors::{record_actors, visible_actors};
 use crate::frame::occupied::Occupied;
 use crate::geometry::Rect;
+use crate::geometry::polyline::Polyline;
 use crate::layout::Layout;
 use crate::number::Percent;
 use crate::parts::drawing::Drawing;
@@ -88,6 +89,16 @@ impl NoteTone {
     }
 }
 
+/// A bracket beside a lane.
+#[derive(Clone)]
+pub(super) struct PlacedBracket {
+    /// The actors that it joins, in order.
+    pub members: Vec<Actor>,
+    /// How far out it is, from 1.
+    pub level: i32,
+    pub lines: Vec<Polyline>,
+}
+
 /// Builds a frame.
 pub(super) struct Placer<'a> {
     pub moment: Moment<'a>,
@@ -100,8 +111,7 @@ pub(super) struct Placer<'a> {
     pub occupied: Occupied,
     pub layers: BTreeMap<Layer, Group>,
     pub notes: Vec<Note>,
-    /// The members of each bracket so far.
-    pub brackets: Vec<Vec<Actor>>,
+    pub brackets: Vec<PlacedBracket>,
 }
 
 impl<'a> Placer<'a> {
@@ -144,6 +154,34 @@ impl<'a> Placer<'a> {
     /// Returns whether a text is so close to any actor but these that it may seem to name that one.
     pub fn is_at_another_card(&self, area: Rect, own: &[Actor]) -> bool {
         self.is_on_another_card(area.grown(self.font_size / 3), own)
+    }
+
+    /// Returns whether a text lies between an actor and the next one of its lane, and not plainly
+    /// nearer to the first.
+    pub fn is_between_cards(&self, area: Rect, own: Actor) -> bool {
+        let card = self.layout.whole_rect(own);
+        let reach = card.gap_to(area) + self.font_size;
+        let lane = self.picture.cast().actors_of_role(own.role);
+        lane.filter(|other| *other != own).any(|other| {
+            let other = self.layout.whole_rect(other);
+            card.union(other).overlaps(area, 0) && other.gap_to(area) < reach
+        })
+    }
+
+    /// Returns a group for a callout about some actors. Without a sign, it has the colour of their
+    /// role.
+    pub fn group_for_callout(&self, tone: NoteTone, actors: &[Actor]) -> Group {
+        let mut class = tone.class().to_string();
+        if let (NoteTone::Neutral, [first, ..]) = (tone, actors)
+            && actors.iter().all(|actor| actor.role == first.role)
+        {
+            let look = self
+                .drawing
+                .looks()
+                .look_of_actor(self.picture.cast(), *first);
+            class = format!("{} {class}", look.class);
+        }
+        Group::new().set("class", class)
     }
 
     /// Returns the bounding box of some actors with their values, if there are any.

@@ -8,7 +8,7 @@
 use crate::frame::occupied::{Item, ItemKind};
 use crate::frame::placer::Placer;
 use crate::geometry::{Point, Rect, Side, Size, point, polyline};
-use crate::layout::note::{self, Plate, list_forms};
+use crate::layout::note::{Plate, list_forms};
 use crate::number::{Percent, count_to_i32};
 
 /// The gaps between a target and the rings around it, in percent of the font size.
@@ -18,7 +18,7 @@ const SLIDE_QUARTERS: [i32; 9] = [0, -1, 1, -2, 2, -3, 3, -4, 4];
 /// The gap that a plate and its pointers keep to other things.
 pub(super) const CLEARANCE: i32 = 1;
 /// Rounding and frames make the areas of a target and of its parts differ by a few units.
-const PART_TOLERANCE: i32 = 4;
+pub(super) const PART_TOLERANCE: i32 = 4;
 /// The most backgrounds under a plate that add to its cost.
 const COUNTED_BACKGROUNDS_MAX: usize = 3;
 /// The most faint lines under a plate that add to its cost.
@@ -37,6 +37,8 @@ mod cost {
     pub(crate) const HIDES_PANEL_EDGE: i32 = 240;
     /// For each item within half the font size.
     pub(crate) const CROWDED: i32 = 80;
+    /// There, it would seem to be about both.
+    pub(crate) const BETWEEN_CARDS: i32 = 1200;
     pub(crate) const NEARER_TO_ANOTHER_CARD: i32 = 600;
     /// There, it would seem to be about the actor of that row.
     pub(crate) const IN_ANOTHER_ROW: i32 = 700;
@@ -92,7 +94,7 @@ impl Placer<'_> {
         side: Side,
     ) -> Option<Plate<'t>> {
         let size = plate.area.size();
-        let distance = note::GAP + size.towards(side) / 2;
+        let distance = plate.distance_from(side);
         let middle = target.project(side, target.centre()).moved(side, distance);
         let step_length = self.font_size / 2;
         let n_steps = target.size().towards(side.along()) / 2 / step_length;
@@ -225,6 +227,13 @@ impl Placer<'_> {
         if self.occupied.count_lines(area.grown(self.font_size / 2)) > 0 {
             total += cost::BESIDE_LINE;
         }
+        let mut owners = self.layout.actors();
+        let owner = owners.find(|actor| self.layout.whole_rect(*actor).overlaps(whole, 0));
+        let is_between =
+            targets.len() == 1 && owner.is_some_and(|it| self.is_between_cards(area, it));
+        if is_between {
+            total += cost::BETWEEN_CARDS;
+        }
         if self.is_nearer_to_another_card(area, targets) {
             total += cost::NEARER_TO_ANOTHER_CARD;
         }
@@ -273,7 +282,7 @@ impl Placer<'_> {
 
     /// Returns whether an area is free of items, of cells, and of all lines but faint ones, and
     /// apart from the headings.
-    fn is_clear(&self, area: Rect) -> bool {
+    pub(super) fn is_clear(&self, area: Rect) -> bool {
         let mut cells = self.occupied.empty_cells.iter();
         self.occupied.is_free(area, CLEARANCE)
             && !self.occupied.continues_heading(area)

@@ -6,7 +6,7 @@ use crate::frame::labels::{LABEL_GAP, WIRE_STEPS};
 use crate::frame::occupied::{ItemKind, Occupied};
 use crate::frame::placer::Placer;
 use crate::geometry::connection::cut_corners;
-use crate::geometry::polyline::point_at;
+use crate::geometry::polyline::{self, point_at};
 use crate::geometry::{ORIGIN, Point, Rect, RelativeSize, Size, point, text_rect};
 use crate::layout::message::measure_message_pill;
 use crate::layout::value_size::{CHIP_HEIGHT, value_width_percent};
@@ -19,6 +19,7 @@ use scene::picture::frames::moment::Moment;
 use scene::picture::frames::overlay::Overlay;
 use serde::Serialize;
 use std::collections::BTreeMap;
+use svg::node::element::Group;
 use ts_rs::TS;
 
 /// The size of a label with the reason for a refusal, in percent of its font size.
@@ -29,6 +30,8 @@ const NARROW_WIDTHS_PERCENT: [Percent; 2] = [Percent(70), Percent(45)];
 const VERTICAL_GAP_PERCENT: Percent = Percent(75);
 /// A label that stays within this part at one end of its wire would seem to belong to that actor.
 const WIRE_END_PERCENT: i32 = 30;
+/// The length from which a wire is long, in multiples of the font size.
+const LONG_WIRE_EM: i32 = 25;
 
 /// Slots do not depend on what a single moment draws across the actors.
 static EMPTY_OVERLAY: Overlay = Overlay::EMPTY;
@@ -75,8 +78,11 @@ impl<'a> SlotFinder<'a> {
 
     /// Finds the longest free part of a wire for a label of this size, on it or else beside it.
     pub fn find_label(&self, wire: &[Point], size: Size) -> Option<LabelSlot> {
-        let stops: Vec<WireStop> = (1..WIRE_STEPS)
-            .map(|step| 100 * step / WIRE_STEPS)
+        // A label has room on a trunk only between two lanes, and long steps could miss that.
+        let is_long = polyline::length(wire) > LONG_WIRE_EM * self.placer.font_size;
+        let n_steps = if is_long { 2 * WIRE_STEPS } else { WIRE_STEPS };
+        let stops: Vec<WireStop> = (1..n_steps)
+            .map(|step| 100 * step / n_steps)
             .map(|percent| WireStop {
                 percent,
                 place: point_at(wire, percent),
@@ -85,7 +91,16 @@ impl<'a> SlotFinder<'a> {
 
         let x = size.width / 2 + self.placer.font_size;
         let y = size.height / 2 + self.placer.percent_of_font(VERTICAL_GAP_PERCENT);
-        let offsets = [ORIGIN, point(0, -y), point(-x, 0), point(x, 0), point(0, y)];
+        // On a trunk at the lower edge of the picture, it has to rise a little.
+        let raised = point(0, -size.height / 5);
+        let offsets = [
+            ORIGIN,
+            raised,
+            point(0, -y),
+            point(-x, 0),
+            point(x, 0),
+            point(0, y),
+        ];
         offsets
             .into_iter()
             .find_map(|offset| self.find_free_part(&stops, Rect::from_centre(offset, size)))
@@ -119,7 +134,7 @@ impl<'a> SlotFinder<'a> {
             let Some(slot) = self.find_label(&wire, size) else {
                 continue;
             };
-            if slot.area.centre() == ORIGIN {
+            if slot.area.contains(Rect::from_point(ORIGIN)) {
                 return Some(slot);
             }
             beside_wire.get_or_insert(slot);
@@ -146,6 +161,11 @@ impl<'a> SlotFinder<'a> {
     /// may be none.
     pub fn find_queues(&mut self) -> BTreeMap<Actor, Vec<Rect>> {
         self.placer.place_queues()
+    }
+
+    /// Draws the verdict for any run in which the actors of a lane disagree, if it has room.
+    pub fn draw_verdict(mut self) -> Option<Group> {
+        self.placer.place_verdict()
     }
 
     /// Finds the longest series of stops at which an area, relative to each, is free.

@@ -132,7 +132,7 @@ impl Placer<'_> {
                 frames = vec![joined];
             }
         } else if areas.len() > 1 {
-            let is_drawn = self.brackets.contains(&callout.actors);
+            let is_drawn = self.brackets.iter().any(|it| it.members == callout.actors);
             bracket = if is_drawn {
                 Some(Vec::new())
             } else {

@@ -75,7 +75,7 @@ impl Placer<'_> {
             ));
         }
 
-        let route = self.layout.route(from, to);
+        let route = self.route_with_ports(from, to);
         let flights = self.moment.flights;
         let has_reply = flights
             .iter()

@@ -33,7 +33,8 @@ pub(crate) fn round_corners(corners: &[Point], reach: i32) -> Vec<Point> {
     let mut rounded = vec![corners[0]];
     for bend in corners.windows(3) {
         let corner = bend[1];
-        let near = |other: Point| corner.towards(other, reach.min(corner.distance_to(other) / 2));
+        let room = corner.distance_to(bend[0]).min(corner.distance_to(bend[2])) / 2;
+        let near = |other: Point| corner.towards(other, reach.min(room));
         rounded.extend([near(bend[0]), corner, near(bend[2])]);
     }
     rounded.push(corners[corners.len() - 1]);

@@ -31,6 +31,30 @@ pub(crate) fn path_data(line: &[Point]) -> String {
     format!("M{}", corners.join(" "))
 }
 
+/// Formats a line as SVG path data, with corners of up to this radius.
+pub(crate) fn rounded_path_data(line: &[Point], radius: i32) -> String {
+    let format = |Point { x, y }| format!("{x} {y}");
+    let mut path = format!("M{}", format(line[0]));
+    let mut pen = line[0];
+    for (index, &[before, corner, after]) in line.array_windows().enumerate() {
+        // A segment with a corner at each end has only half its length for each.
+        let room_before = corner.distance_to(before) / if index == 0 { 1 } else { 2 };
+        let room_after = corner.distance_to(after) / if index + 3 == line.len() { 1 } else { 2 };
+        let radius = radius.min(room_before).min(room_after);
+
+        let start = corner.towards(before, radius);
+        if start != pen {
+            path += &format!("L{}", format(start));
+        }
+        pen = corner.towards(after, radius);
+        path += &format!("Q{} {}", format(corner), format(pen));
+    }
+    if pen != line[line.len() - 1] {
+        path += &format!("L{}", format(line[line.len() - 1]));
+    }
+    path
+}
+
 /// Returns the length of a line.
 pub fn length(line: &[Point]) -> i32 {
     line.windows(2)

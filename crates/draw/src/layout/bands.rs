@@ -20,6 +20,8 @@ const ARROW_ROOM: Percent = Percent(130);
 const EXTRA_GAP_MAX: Percent = Percent(600);
 /// The room beside a column for the wires that lead to its actors.
 const SIDE_ROOM: Percent = Percent(250);
+/// The room beside a row for the wires that skip it.
+const TRUNK_ROOM: Percent = Percent(80);
 /// The gap above a diagram.
 const DIAGRAM_GAP: Percent = Percent(100);
 /// The spare height that a picture keeps on a phone: a line for notes at each end.
@@ -201,11 +203,15 @@ impl Bands<'_> {
         } else {
             (cell.width + 2 * gap).max(width / (lane.n_actors + 1))
         };
-        let pitch_max = (width - cell.width) / (lane.n_actors - 1).max(1);
+        // Wires that skip a band pass it on the right, if the cards can make room for them.
+        let spare = width - lane.n_actors * (cell.width + gap) + gap;
+        let has_trunk = lane.n_actors > 1 && !needs.list_trunks().is_empty();
+        let trunk_room = i32::from(has_trunk) * spare.min(scale.em(TRUNK_ROOM));
+        let pitch_max = (width - trunk_room - cell.width) / (lane.n_actors - 1).max(1);
         let pitch = preferred_pitch.min(pitch_max);
 
         let mut block = Block::line(Formation::Row, form, cell, lane.n_actors, pitch);
-        block.shift(point(indent / 2, 0));
+        block.shift(point((indent - trunk_room) / 2, 0));
         if needs.has_peers(index) && !is_straight {
             let label = needs.peer_label_size(index, scale.font, 1);
             block.arc_room = plan::arc_room(lane.n_actors, label.height, scale);

@@ -5,10 +5,10 @@ use crate::layout::Layout;
 use crate::layout::viewport::WIDE;
 use crate::number::Percent;
 
-/// How far texts may reach into the margins beside and below a picture as wide as a slide.
+/// How far texts may reach into the panel's padding beside and below a picture as wide as a slide.
 const OVERHANG: Size = Size {
-    width: 44,
-    height: 14,
+    width: 12,
+    height: 8,
 };
 /// The margin around the contents of a picture, in percent of the font size.
 const CONTENT_MARGIN: Percent = Percent(40);

@@ -4,7 +4,7 @@
 use crate::geometry::{Point, Rect};
 use crate::layout::card::ActorCard;
 use crate::layout::shapes::ShapeLayout;
-use crate::layout::{Connection, Format, Layout};
+use crate::layout::{Bundle, Connection, Format, Layout};
 use scene::cast::{Actor, Cast};
 use std::collections::BTreeMap;
 
@@ -22,6 +22,7 @@ impl LayoutBuilder {
             cards,
             actor_rects,
             connections: Vec::new(),
+            bundle: Bundle::default(),
             name_positions: Vec::new(),
             cluster: None,
             diagram_area: None,
@@ -33,6 +34,12 @@ impl LayoutBuilder {
     /// Adds the wires, which must be sorted by their ends.
     pub fn connections(mut self, connections: Vec<Connection>) -> Self {
         self.layout.connections = connections;
+        self
+    }
+
+    /// Adds the line that stands for the wires which skip a lane.
+    pub fn bundle(mut self, bundle: Bundle) -> Self {
+        self.layout.bundle = bundle;
         self
     }
 

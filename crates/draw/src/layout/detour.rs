@@ -78,6 +78,12 @@ impl Obstacles {
             })
     }
 
+    /// Returns whether a line touches any actor.
+    pub fn block_all(&self, line: &[Point]) -> bool {
+        let mut items = self.items.iter();
+        items.any(|item| polyline::crosses(line, item.body))
+    }
+
     /// Returns a way from a point in one actor to a point in another, with sharp corners.
     pub fn find_way(&self, ends: [Actor; 2], start: Point, goal: Point) -> Option<Polyline> {
         let mut nodes = vec![start, goal];

@@ -55,6 +55,7 @@ impl<'a> Lane<'a> {
         for picture in pictures {
             lane.add_callouts(picture);
             lane.add_outlines(picture);
+            lane.add_verdict(picture);
         }
         lane
     }
@@ -138,6 +139,18 @@ impl<'a> Lane<'a> {
             if n_own_actors > 1 {
                 self.n_brackets = self.n_brackets.max(1);
             }
+        }
+    }
+
+    /// Records the verdict that stands at a bracket when its actors disagree.
+    fn add_verdict(&mut self, picture: &'a Picture) {
+        let comparison = picture.traffic().comparison.as_ref();
+        if let Some(comparison) = comparison
+            && comparison.role == self.role
+            && comparison.ends_story
+        {
+            self.notes.insert(&comparison.verdict);
+            self.n_brackets = self.n_brackets.max(1);
         }
     }
 

@@ -71,7 +71,7 @@ pub(crate) mod needs;
 pub(crate) mod note;
 mod plan;
 pub(crate) mod queue;
-mod route;
+pub(crate) mod route;
 pub(crate) mod scale;
 pub(crate) mod shapes;
 pub(crate) mod state_tag;
@@ -83,7 +83,7 @@ use crate::geometry::{Point, Rect, Size};
 use crate::layout::card::{ActorCard, FontMetrics};
 use crate::layout::shapes::ShapeLayout;
 use scene::View;
-use scene::cast::{Actor, Cast};
+use scene::cast::{Actor, Cast, RoleIndex};
 use std::collections::BTreeMap;
 
 /// The places of everything that stays still during a run, relative to the centre of the picture.
@@ -98,6 +98,7 @@ pub struct Layout {
     actor_rects: BTreeMap<Actor, Rect>,
     /// Sorted by their ends, with at most one for each pair of actors.
     connections: Vec<Connection>,
+    bundle: Bundle,
     /// One for each role, or none at all.
     name_positions: Vec<Point>,
     cluster: Option<Rect>,
@@ -181,6 +182,11 @@ impl Layout {
     /// Returns the wires along which messages travel.
     pub fn connections(&self) -> &[Connection] {
         &self.connections
+    }
+
+    /// Returns the line that stands for the idle wires which skip a lane.
+    pub fn bundle(&self) -> &Bundle {
+        &self.bundle
     }
 
     /// Lists the actors in the order of the cast.
@@ -317,6 +323,15 @@ pub(crate) struct Format {
     pub size: Size,
     pub is_tall: bool,
     pub message_lines_max: usize,
+}
+
+/// One line in place of the many idle wires that skip a lane.
+#[derive(Clone, Debug, Default)]
+pub struct Bundle {
+    /// The pairs of roles whose wires it stands for.
+    pub roles: Vec<[RoleIndex; 2]>,
+    /// The corners of its way between each of these, as far as it has room. They overlap.
+    pub lines: Vec<Vec<Point>>,
 }
 
 /// The wire between two actors.

@@ -1,7 +1,7 @@
 //! Measures what stands beside actors: brackets, and a few words such as a callout or the name of
 //! a set.
 
-use crate::geometry::{ORIGIN, Rect, Size};
+use crate::geometry::{ORIGIN, Rect, RelativeSize, Side, Size};
 use crate::layout::card::FontMetrics;
 use crate::number::{Percent, count_to_i32};
 use deck::measure::bold_text_width;
@@ -16,14 +16,18 @@ pub(crate) const HALO_WIDTH: i32 = 6;
 pub(crate) const LINE_HEIGHT: Percent = Percent(115);
 /// The padding above and below the lines together, in percent of the font size.
 const PADDING: Percent = Percent(15);
+/// What a pill has beyond the padding of other plates, in the same unit.
+const PILL_PADDING: RelativeSize = RelativeSize::new(Percent(60), Percent(15));
 /// The most characters in a text that is never broken.
 const ONE_LINE_MAX: usize = 8;
 
 /// A few words on a background, which interrupts the wires behind them.
+#[derive(Clone)]
 pub(crate) struct Plate<'a> {
     pub area: Rect,
     pub font_size: i32,
     pub lines: Vec<&'a str>,
+    pub corner_radius: i32,
 }
 
 impl<'a> Plate<'a> {
@@ -38,7 +42,23 @@ impl<'a> Plate<'a> {
             area: Rect::from_centre(ORIGIN, size),
             font_size,
             lines,
+            corner_radius: font_size / 3,
         }
+    }
+
+    /// Returns a plate with round ends at the origin, which takes more room.
+    pub fn pill(lines: Vec<&'a str>, font_size: i32) -> Plate<'a> {
+        let mut plate = Plate::new(lines, font_size);
+        let extra = PILL_PADDING.at(font_size);
+        plate.area.width += extra.width;
+        plate.area.height += extra.height;
+        plate.corner_radius = (PADDING + PILL_PADDING.height + LINE_HEIGHT).of(font_size) / 2;
+        plate
+    }
+
+    /// Returns how far its centre is from something on one side of which it stands.
+    pub fn distance_from(&self, side: Side) -> i32 {
+        GAP + self.area.size().towards(side) / 2
     }
 }
 

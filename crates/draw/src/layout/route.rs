@@ -1,37 +1,41 @@
 //! Routes the wires between actors. They are straight between neighbouring lanes and in a circle.
 //! Peers in a line reach each other in arcs, and wires that skip a lane share a trunk around it.
 //! A wire that would still pass through a third actor takes a detour.
+//!
+//! The branches by which several actors join a trunk would look like wires between those actors.
+//! So while they are idle, one line, the *bundle*, leads from lane to lane instead.
 
 use crate::geometry::connection::{cut_corners, round_corners};
 use crate::geometry::polyline::Polyline;
 use crate::geometry::{ORIGIN, Point, Rect, Side, point};
+use crate::layout::Bundle;
 use crate::layout::detour::Obstacles;
 use crate::layout::figure::{Figure, Form, shape_extent};
 use crate::layout::index::{LaneIndex, LanePair, PerLane};
 use crate::layout::needs::Needs;
-use crate::layout::plan::{Block, Formation, Plan, TRUNK_PITCH};
+use crate::layout::plan::{Formation, Plan, TRUNK_PITCH};
 use crate::number::{Percent, count_to_i32};
+use scene::View;
 use scene::cast::Actor;
 
 /// The distance between an actor and the end of a wire.
 pub(super) const END_GAP: i32 = 3;
-/// How far the end of a wire leans towards the other one, in percent of their offset. This keeps
-/// arrowheads apart.
-const LEAN: Percent = Percent(9);
 /// The middle part of a card's side in which wires may end, in percent of that side.
-const PORT_RANGE: Percent = Percent(75);
+pub(crate) const PORT_RANGE: Percent = Percent(75);
+/// The least distance from a trunk to the cards that it passes, and to the edge of a phone.
+const TRUNK_GAP_MIN: i32 = 4;
+const TRUNK_EDGE_GAP: i32 = 1;
 
 // These lengths are in percent of the font size.
-/// The distance between the wires that end at a row of a table, which is an arrowhead's width.
-const ROW_PORT_PITCH: Percent = Percent(85);
 /// How far before a corner a wire begins to bend.
-const CORNER_REACH: Percent = Percent(100);
+const CORNER_REACH: Percent = Percent(150);
 /// The greatest distance between two trunks, which has room for a label.
 const TRUNK_PITCH_MAX: Percent = Percent(120);
 /// The distance between the trunks that leave a single actor.
 const TRUNK_PORT_PITCH: Percent = Percent(100);
-/// The distance from a lane to the branch that leads from its actors to a trunk.
-const BRANCH_DISTANCE: Percent = Percent(100);
+/// The distance from a lane to the branch that leads from its actors to a trunk, which has room for
+/// a bend and an arrowhead.
+const BRANCH_DISTANCE: Percent = Percent(150);
 /// The greatest depth of the arc between two adjacent peers.
 const INNER_ARC_DEPTH_MAX: Percent = Percent(260);
 /// The greatest distance from one arc to the next longer one.
@@ -70,16 +74,15 @@ struct LaneTrunk {
 }
 
 impl End {
-    /// Returns the point on one of its sides at which a wire to `target` begins.
+    /// Returns the point on one of its sides at which a wire to `target` begins. All wires of a
+    /// card meet there, and a frame moves their arrowheads apart.
     fn port(self, side: Side, target: Point) -> Point {
         if self.bare_radius.is_some() && side != Side::Below {
             return self.exit_towards(target);
         }
-        let leaning = self.centre.percent_towards(target, LEAN);
         let inner = Rect::from_centre(self.body.centre(), self.body.size().scaled(PORT_RANGE));
-        self.body
-            .grown(END_GAP)
-            .project(side, inner.nearest_to(leaning))
+        let place = inner.nearest_to(self.centre);
+        self.body.grown(END_GAP).project(side, place)
     }
 
     /// Returns how far from its centre a wire may end in one direction.
@@ -196,28 +199,9 @@ impl Router<'_> {
         }
 
         let mut corners = self.leave(start, forwards, end.centre);
-        let mut from_end = self.leave(end, forwards.opposite(), start.centre);
-        if let Some(y) = self.find_port_of_row(start, end) {
-            corners[0].y = y;
-        }
-        if let Some(y) = self.find_port_of_row(end, start) {
-            from_end[0].y = y;
-        }
+        let from_end = self.leave(end, forwards.opposite(), start.centre);
         corners.extend(from_end.into_iter().rev());
         corners
-    }
-
-    /// Returns the height at which the wire from `other` ends at a row of a table. Rows are too low
-    /// for leaning to keep arrowheads apart, so each actor of the other lane has its own place.
-    fn find_port_of_row(&self, row: End, other: End) -> Option<i32> {
-        let form = self.plan.blocks[row.lane].form;
-        if self.needs.is_in_bands() || !matches!(form, Form::TableRow | Form::DenseRow) {
-            return None;
-        }
-        let n_gaps = count_to_i32(self.plan.blocks[other.lane].anchors.len()) - 1;
-        let room = PORT_RANGE.of(row.body.height);
-        let range = (n_gaps * self.plan.scale.em(ROW_PORT_PITCH)).min(room);
-        Some(row.centre.y - range / 2 + range * count_to_i32(other.index) / n_gaps.max(1))
     }
 
     /// Returns the points by which a wire leaves its lane on one side.
@@ -244,33 +228,83 @@ impl Router<'_> {
         let n_trunks = count_to_i32(trunks.len());
         let n_inner = count_to_i32(trunks.iter().position(|other| *other == link)?);
 
-        let blocks = link.spanned().map(|lane| &self.plan.blocks[lane]);
-        let passed = blocks.map(Block::bounds).reduce(Rect::union)?;
-        let is_in_bands = self.needs.is_in_bands();
-        let spare = if is_in_bands {
-            self.plan.size.width / 2 - passed.right()
-        } else {
-            self.plan.size.height / 2 - passed.bottom()
+        let bounds_of = |lane| self.plan.blocks[lane].bounds();
+        let passed = link.spanned().map(bounds_of).reduce(Rect::union)?;
+        let side = self.forwards().along();
+        let picture = Rect::from_centre(ORIGIN, self.plan.size);
+        let spare = match side {
+            Side::Right => picture.right() - passed.right(),
+            _ => picture.bottom() - passed.bottom(),
         };
 
         // With room to spare, trunks are far enough apart for labels.
         let scale = self.plan.scale;
         let even_pitch = spare / (n_trunks + 1);
         let pitch = even_pitch.clamp(scale.em(TRUNK_PITCH), scale.em(TRUNK_PITCH_MAX));
-        let distance = (n_inner + 1) * pitch;
-        if is_in_bands && distance > spare {
-            return None;
-        }
+        let mut outline = passed.grown((n_inner + 1) * pitch);
 
+        // On a phone, they may all have to share the edge of the picture.
+        if side == Side::Right && outline.right() > picture.right() - TRUNK_EDGE_GAP {
+            outline = picture.grown(-TRUNK_EDGE_GAP);
+            let skipped = link.skipped().map(bounds_of).reduce(Rect::union)?;
+            if skipped.right() + TRUNK_GAP_MIN > outline.right() {
+                return None;
+            }
+        }
         Some(LaneTrunk {
-            outline: passed.grown(distance),
-            side: if is_in_bands {
-                Side::Right
-            } else {
-                Side::Below
-            },
+            outline,
+            side,
             link,
         })
+    }
+
+    /// Returns the line that stands for the idle wires on trunks with branches.
+    pub fn bundle(&self) -> Bundle {
+        let mut bundle = Bundle::default();
+        if self.needs.picture().columns().is_some() {
+            return bundle;
+        }
+
+        let lanes = &self.needs.lanes;
+        let mut links = self.needs.list_trunks();
+        links.retain(|link| lanes[link.first].n_actors > 1 || lanes[link.last].n_actors > 1);
+        // It follows the outermost of their trunks.
+        let trunk = links.last().and_then(|link| self.find_trunk(*link));
+
+        for link in links {
+            let roles = [link.first, link.last].map(|lane| lanes[lane].role);
+            bundle.roles.push(roles);
+            let (Some(trunk), true) = (&trunk, self.has_idle_wires(link)) else {
+                continue;
+            };
+
+            let [[start, bend], [end, last_bend]] = roles.map(|role| {
+                let last = self.needs.picture().cast().actors_of_role(role).last();
+                let body = self.find_end(last.expect("a role has an actor")).body;
+                [body.grown(END_GAP), trunk.outline].map(|it| it.project(trunk.side, body.centre()))
+            });
+            let corners = [start, bend, last_bend, end];
+            let has_room = [(start, bend), (end, last_bend)].iter().all(|(end, bend)| {
+                end.moved(trunk.side, end.distance_to(*bend)) == *bend
+                    && end.distance_to(*bend) >= TRUNK_GAP_MIN
+            });
+            if has_room && !self.find_obstacles().block_all(&corners) {
+                bundle.lines.push(corners.to_vec());
+            }
+        }
+        bundle
+    }
+
+    /// Returns whether this picture, and not just a neighbour, has wires between two visible lanes
+    /// that its author does not draw.
+    fn has_idle_wires(&self, link: LanePair) -> bool {
+        let connections = self.needs.picture().connections();
+        let mut idle = connections.drawn().difference(connections.permanent());
+        let lane_of = |actor: &Actor| self.needs.lane_of(actor.role);
+        self.needs.picture().view() == View::Shapes
+            && self.needs.is_visible(link.first)
+            && self.needs.is_visible(link.last)
+            && idle.any(|(from, to)| LanePair::new(lane_of(from), lane_of(to)) == link)
     }
 
     fn route_along_trunk(&self, start: End, end: End, trunk: &LaneTrunk) -> Polyline {
@@ -287,7 +321,9 @@ impl Router<'_> {
         let lane = &self.needs.lanes[end.lane];
         let border = end.body.grown(END_GAP);
 
-        if lane.n_actors == 1 || lane.is_hidden {
+        let has_room = trunk.side == Side::Below
+            || border.right() + scale.em(TRUNK_PITCH) <= trunk.outline.right();
+        if (lane.n_actors == 1 && has_room) || lane.is_hidden {
             let inset = self.trunk_inset(end, direction, trunk.link);
             let start = end.centre.moved(direction, inset);
             let junction = trunk.outline.project(trunk.side, start);
@@ -296,7 +332,13 @@ impl Router<'_> {
 
         // The branch stays near its own lane, and below the straight wires.
         let lane_bounds = self.plan.blocks[end.lane].bounds();
-        let branch = lane_bounds.grown(scale.em(BRANCH_DISTANCE));
+        let skipped = trunk
+            .link
+            .skipped()
+            .filter(|lane| self.needs.is_visible(*lane));
+        let gaps = skipped.map(|lane| self.plan.blocks[lane].bounds().gap_to(lane_bounds));
+        let distance = gaps.fold(scale.em(BRANCH_DISTANCE), |most, gap| most.min(gap * 3 / 4));
+        let branch = lane_bounds.grown(distance);
         let offset = off_centre(scale.radius).min(end.port_room(trunk.side));
         let start = end.centre.moved(trunk.side, offset);
         let turn = branch.project(direction, start);

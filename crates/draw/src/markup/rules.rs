@@ -139,6 +139,7 @@ pub(super) const COMMON_RULES: &[FallbackRule] = &[
         "text",
         &[("fill", "--ink"), ("stroke", "none")],
     ),
+    inside("callout", "plate", &[("stroke", "--ink")]),
     inside("callout", "frame", &[("fill", "none"), ("stroke", "--ink")]),
     inside(
         "callout",

@@ -1,4 +1,4 @@
-//! Traces the bracket that joins some actors of a lane, with a tick at each of them.
+//! Traces the bracket that joins some actors of a lane.
 //!
 //! `web/player/draw/outlines.js` draws a simpler one in the reader's own runs.
 
@@ -9,6 +9,7 @@ use crate::layout::note::{TICK_GAP, bracket_depth};
 
 /// The distance between the dots beside a card that the bracket skips.
 const DOT_GAP: i32 = 12;
+const CORNER_RADIUS: i32 = 10;
 
 /// A short line from a bracket towards a card.
 struct BracketTick {
@@ -18,30 +19,36 @@ struct BracketTick {
     tip: Point,
 }
 
+/// Where the outer tick at a card is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum BracketEnd {
+    /// Beyond the middle of the card, so that the bracket holds it.
+    Around,
+    /// Before the middle, which leaves the other half to a bracket that begins there.
+    Shared,
+}
+
 /// Returns the lines of a bracket beside runs of adjacent cards. Between two runs it is dotted, so
-/// that it does not seem to include what it skips. `level` counts the brackets there from 1.
+/// that it does not seem to include what it skips. `level` counts from 1, outwards.
 pub(crate) fn trace(
     runs: &[Vec<Rect>],
+    [start, end]: [BracketEnd; 2],
     side: Side,
     level: i32,
     font: FontMetrics,
 ) -> Vec<Polyline> {
-    let tick = |card: Rect, quarters| place_tick(card, quarters, side, level, font);
+    let tick = |card: Rect, eighths| place_tick(card, eighths, side, level, font);
+    let reach = |end, is_outer| match end {
+        BracketEnd::Shared if is_outer => -1,
+        _ => 2,
+    };
 
     let mut lines = Vec::new();
     let mut previous_end = None;
-    for cards in runs {
-        // The outer ticks are the bent ends of the bracket.
-        let first = tick(cards[0], -1);
-        let last = tick(cards[cards.len() - 1], 1);
+    for (index, cards) in runs.iter().enumerate() {
+        let first = tick(cards[0], -reach(start, index == 0));
+        let last = tick(cards[cards.len() - 1], reach(end, index + 1 == runs.len()));
         lines.push(vec![first.tip, first.base, last.base, last.tip]);
-
-        if let [_, inner_cards @ .., _] = &cards[..] {
-            for card in inner_cards {
-                let inner = tick(*card, 0);
-                lines.push(vec![inner.tip, inner.base]);
-            }
-        }
 
         if let Some(end) = previous_end {
             lines.extend(trace_dots(end, first.base, side));
@@ -53,14 +60,15 @@ pub(crate) fn trace(
 
 /// Formats these lines as SVG path data.
 pub(crate) fn path_data(lines: &[Polyline]) -> String {
-    lines.iter().map(|line| polyline::path_data(line)).collect()
+    let format = |line: &Polyline| polyline::rounded_path_data(line, CORNER_RADIUS);
+    lines.iter().map(format).collect()
 }
 
-/// Returns the tick that is some quarters of a card's length away from the middle of its side.
-fn place_tick(card: Rect, quarters: i32, side: Side, level: i32, font: FontMetrics) -> BracketTick {
+/// Returns the tick that is some eighths of a card's length away from the middle of its side.
+fn place_tick(card: Rect, eighths: i32, side: Side, level: i32, font: FontMetrics) -> BracketTick {
     // The ticks of two brackets at one card must not lie on each other.
     let stagger = (level - 1) * TICK_GAP * 3 / 2;
-    let offset = quarters * card.size().towards(side.along()) / 4 + stagger;
+    let offset = eighths * card.size().towards(side.along()) / 8 + stagger;
     let place = card.centre().moved(side.along(), offset);
     BracketTick {
         base: card.grown(bracket_depth(level, font)).project(side, place),
@@ -89,6 +97,7 @@ mod tests {
         let card = |y| Rect::from_corners(point(0, y - 40), point(100, y + 40));
         let lines = trace(
             &[vec![card(-100)], vec![card(100)]],
+            [BracketEnd::Around; 2],
             Side::Right,
             1,
             MEDIUM.font,

@@ -14,8 +14,8 @@ use scene::appearance::flight::{Flight, FlightStatus, Weight};
 use svg::node::element::{Group, Path, Text, Title};
 
 /// The length of an arrowhead and half its width, in percent of the font size of messages.
-pub(crate) const ARROWHEAD_LENGTH_PERCENT: Percent = Percent(70);
-const ARROWHEAD_HALF_WIDTH_PERCENT: Percent = Percent(36);
+pub(crate) const ARROWHEAD_LENGTH_PERCENT: Percent = Percent(80);
+const ARROWHEAD_HALF_WIDTH_PERCENT: Percent = Percent(40);
 /// How far before the tip the shaft of an arrow ends, so that its end is inside the arrowhead.
 const SHAFT_INSET: i32 = 8;
 /// The shortest shaft, in percent of its wire.
@@ -26,11 +26,25 @@ const PILL_CORNER_PERCENT: Percent = Percent(PILL_LINE_PERCENT.0 / 2 + PILL_PADD
 const TOKEN_PERCENT: Percent = Percent(80);
 /// The font size for which tokens are drawn, before they are scaled.
 const TOKEN_FONT: i32 = 22;
-/// The outlines of tokens: a dart that flies to the right, and a cross for one that is lost.
-const DART: &str = "M9 0-8-8-5 0-8 8z";
-const CROSS: &str = "M-6-6 6 6M6-6-6 6";
-/// On an arrow, a dart would look like a second head.
+// The outlines of tokens. None has a point, which would look like one more arrowhead.
+/// A dot on an arrow.
 const BEAD: &str = "M-5 0a5 5 0 1 0 0-.1z";
+/// A dot that flies to the right by itself, and has a tail.
+const COMET: &str = "M-5 0a5 5 0 1 0 0-.1zh-9";
+const CROSS: &str = "M-6-6 6 6M6-6-6 6";
+const ENVELOPE: &str = "M-13-9h26v18h-26zl13 11 13-11";
+
+/// The ways to draw a message without a label.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum TokenForm {
+    Bead,
+    /// It has no arrow, and so shows its direction itself.
+    Comet,
+    /// It is lost.
+    Cross,
+    /// It waits at its receiver.
+    Envelope,
+}
 
 /// Gives a pill or a trail the colours of its message.
 pub(crate) fn with_style(
@@ -83,14 +97,14 @@ pub(crate) fn draw_trail(
     }
 
     let shaft = percent_before_end(wire, SHAFT_INSET).max(SHAFT_PERCENT_MIN);
-    if flight.status.is_on_its_way() {
-        group = group.add(path("ahead", shaft));
-    }
-    group = group.add(path("behind", percent.min(shaft)));
+    // The head has an outline, which keeps it apart from other heads, but must not cut its shaft.
     if flight.status != FlightStatus::Lost {
         group = group.add(draw_arrowhead(wire, font_size));
     }
-    group
+    if flight.status.is_on_its_way() {
+        group = group.add(path("ahead", shaft));
+    }
+    group.add(path("behind", percent.min(shaft)))
 }
 
 /// Draws only the way that a message has come, on the arrow of another that is ahead of it.
@@ -111,23 +125,31 @@ pub(crate) fn token_size(font_size: i32) -> Size {
     Size::square(TOKEN_PERCENT.of(font_size))
 }
 
-/// Draws a message without a label, as a cross if it is lost, as a dart if it has to show a
+/// Draws a message without a label, as a cross if it is lost, with a tail if it has to show a
 /// direction, and else as a bead.
 pub(crate) fn draw_token(flight: &Flight, direction: Option<Point>, font_size: i32) -> Group {
-    let (outline, direction) = match direction {
-        _ if flight.status == FlightStatus::Lost => (CROSS, point(1, 0)),
-        Some(direction) => (DART, direction),
-        None => (BEAD, point(1, 0)),
+    let (form, direction) = match direction {
+        _ if flight.status == FlightStatus::Lost => (TokenForm::Cross, point(1, 0)),
+        Some(direction) => (TokenForm::Comet, direction),
+        None => (TokenForm::Bead, point(1, 0)),
     };
-    let body = Path::new()
+    let group = Group::new().set("class", "token").set("data-message", "");
+    let body = draw_token_body(form, direction, font_size);
+    group.add(Title::new(flight.label.as_str())).add(body)
+}
+
+/// Draws the outline of a token that faces in a direction.
+pub(crate) fn draw_token_body(form: TokenForm, direction: Point, font_size: i32) -> Path {
+    let outline = match form {
+        TokenForm::Bead => BEAD,
+        TokenForm::Comet => COMET,
+        TokenForm::Cross => CROSS,
+        TokenForm::Envelope => ENVELOPE,
+    };
+    Path::new()
         .set("class", "body")
         .set("d", outline)
-        .set("transform", token_transform(direction, font_size));
-
-    let group = Group::new()
-        .set("class", "token dart")
-        .set("data-message", "");
-    group.add(Title::new(flight.label.as_str())).add(body)
+        .set("transform", token_transform(direction, font_size))
 }
 
 /// The words of a message, on a pill.

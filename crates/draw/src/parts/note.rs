@@ -10,9 +10,8 @@ impl Plate<'_> {
     pub fn draw(&self, group: Group) -> Group {
         let step = LINE_HEIGHT.of(self.font_size);
         let top = self.area.y - (count_to_i32(self.lines.len()) - 1) * step / 2;
-        let corner_radius = self.font_size / 3;
 
-        let mut group = group.add(draw_rounded_rect("plate", self.area, corner_radius));
+        let mut group = group.add(draw_rounded_rect("plate", self.area, self.corner_radius));
         for (row, line) in (0..).zip(&self.lines) {
             let text = Text::new(*line).set("dy", ".35em");
             group = group.add(text.set("x", self.area.x).set("y", top + row * step));

@@ -2,9 +2,10 @@
 //! the names of lifelines.
 
 use crate::geometry::connection::curve_path_data;
+use crate::geometry::polyline::rounded_path_data;
 use crate::layout::{Connection, Layout};
 use crate::parts::card_name;
-use crate::parts::figure::draw_rounded_rect;
+use crate::parts::figure::{corner_radius, draw_rounded_rect};
 use crate::parts::headings::title_rect;
 use scene::Picture;
 use scene::appearance::flight::Flight;
@@ -85,6 +86,17 @@ pub(crate) fn draw(
         }
     }
 
+    // The player counts the paths of the wires, so this one comes after them.
+    let bundle = &layout.bundle().lines;
+    if !bundle.is_empty() && purpose != WirePurpose::Step && has_idle_wires(picture) {
+        let radius = corner_radius(layout.font());
+        let data: String = bundle
+            .iter()
+            .map(|line| rounded_path_data(line, radius))
+            .collect();
+        group = group.add(Path::new().set("class", "route idle").set("d", data));
+    }
+
     for (actor, area) in layout.shapes().lifeline_names() {
         let name = card_name::draw(picture, *actor, *area).set("class", "lifeline-name");
         group = group.add(name.set("font-weight", 700).set("stroke", "none"));
@@ -104,7 +116,7 @@ pub(crate) fn draw(
     group
 }
 
-/// Returns whether a wire lies between two opposite arrows, or leads across the arcs between peers.
+/// Returns whether a wire would show beside its own arrow, or leads across the arcs between peers.
 /// `web/player/draw/hidden_wires.js` hides the same ones.
 pub fn confuses_arrows(from: Actor, to: Actor, flights: &[Flight]) -> bool {
     let has_arrow = |ends| {
@@ -112,11 +124,11 @@ pub fn confuses_arrows(from: Actor, to: Actor, flights: &[Flight]) -> bool {
             .iter()
             .any(|flight| (flight.from, flight.to) == ends)
     };
-    let is_third_line = has_arrow((from, to)) && has_arrow((to, from));
+    let is_replaced = has_arrow((from, to)) || has_arrow((to, from));
 
     let joins_peers = |flight: &Flight| flight.from.role == flight.to.role;
     let is_among_peers = !flights.is_empty() && flights.iter().all(joins_peers);
-    is_third_line || (is_among_peers && from.role != to.role)
+    is_replaced || (is_among_peers && from.role != to.role)
 }
 
 /// Returns whether a wire shows who talks to whom even while no message is on it.
@@ -131,8 +143,11 @@ fn is_idle(picture: &Picture, layout: &Layout, wire: &Connection) -> bool {
     // Arcs between the rows of a lane would look like messages.
     let is_arc =
         picture.columns().is_none() && wire.from.role == wire.to.role && wire.corners.len() > 2;
-    let has_own_lines = picture.diagram().is_some_and(|diagram| {
-        matches!(*diagram.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_))
+    let mut bundled = layout.bundle().roles.iter();
+    let is_bundled = bundled.any(|roles| {
+        roles.contains(&wire.from.role)
+            && roles.contains(&wire.to.role)
+            && wire.from.role != wire.to.role
     });
 
     // On a phone, those that skip a band without a trunk would crowd the gaps between its cards.
@@ -145,6 +160,14 @@ fn is_idle(picture: &Picture, layout: &Layout, wire: &Connection) -> bool {
             .roles_until(wire.to.role)
             .any(|role| !hidden.contains(&role));
 
-    // An exercise is about what actors hold, and about the messages that it shows.
-    !has_hidden_end && !is_arc && !passes_cards && !has_own_lines && !picture.is_exercise()
+    !has_hidden_end && !is_arc && !is_bundled && !passes_cards && has_idle_wires(picture)
+}
+
+/// Rings and bars have lines of their own. An exercise is about what actors hold, and about the
+/// messages that it shows.
+fn has_idle_wires(picture: &Picture) -> bool {
+    let has_own_lines = picture.diagram().is_some_and(|diagram| {
+        matches!(*diagram.kind, DiagramKind::Ring(_) | DiagramKind::Bars(_))
+    });
+    !has_own_lines && !picture.is_exercise()
 }

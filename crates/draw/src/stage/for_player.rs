@@ -90,9 +90,24 @@ pub struct PlayerLayout {
     pub labels: Vec<Option<LabelSlot>>,
     /// The row below the picture, for a reason that has no room in a label or at its actor.
     pub note: Rect,
+    /// The verdict at the bracket of actors that disagree, if there is one and it has room.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub verdict: Option<VerdictPart>,
     /// The index of each layer among the parts: when the slide opens, and after each sentence of
     /// its story.
     pub frames: Vec<BTreeMap<Layer, usize>>,
+}
+
+/// A verdict that has been painted for any run.
+#[derive(Debug, Serialize, TS)]
+pub struct VerdictPart {
+    /// The position of its judge among those that the slide shows.
+    pub judge: usize,
+    /// The name of the role whose actors it compares.
+    pub role: String,
+    /// Its index among the parts.
+    pub part: usize,
 }
 
 /// The places that belong to an actor.
@@ -196,6 +211,15 @@ fn describe_layout(
         reason: may_refuse.then(|| finder.find_reason_at(actor)).flatten(),
         ..describe_actor(picture, layout, actor)
     });
+    let actors = actors.collect();
+    let comparison = picture.traffic().comparison.as_ref();
+    let verdict = comparison.and_then(|comparison| {
+        Some(VerdictPart {
+            judge: comparison.judge,
+            role: picture.cast().name_of_role(comparison.role).to_string(),
+            part: parts.add(&finder.draw_verdict()?),
+        })
+    });
     let frames = staged.frames.iter();
     let frames = frames.map(|frame| describe_frame(frame, is_game, parts));
 
@@ -205,9 +229,10 @@ fn describe_layout(
         tag_font_size: layout.font().tag_font_size(),
         has_list,
         bounds: staged.bounds,
-        actors: actors.collect(),
+        actors,
         labels,
         note: note_row(layout),
+        verdict,
         frames: frames.collect(),
     }
 }

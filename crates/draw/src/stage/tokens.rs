@@ -16,9 +16,9 @@ use crate::frame::slots::{LabelSlot, SlotFinder};
 use crate::geometry::connection::smooth;
 use crate::geometry::polyline::{self, Polyline, point_at};
 use crate::geometry::{Point, Rect, point};
-use crate::number::Percent;
+use crate::number::{Percent, count_to_i32};
 use crate::parts::drawing::Drawing;
-use crate::parts::messages::{Pill, draw_token, draw_trail, with_style};
+use crate::parts::messages::{Pill, TokenForm, draw_token_body, draw_trail, with_style};
 use crate::stage::for_player::Parts;
 use scene::appearance::flight::{Flight, FlightStatus};
 use scene::cast::Actor;
@@ -35,10 +35,17 @@ const END_GAP_PERCENT: Percent = Percent(50);
 const PITCH_PERCENT: Percent = Percent(90);
 /// The most that the first of these takes of a short wire, in percent.
 const END_GAP_OF_WIRE_MAX: i32 = 20;
+/// The distance between the envelopes on one actor, in the same unit, and the most that fan out.
+const PILE_PITCH_PERCENT: Percent = Percent(30);
+const PILE_MAX: i32 = 3;
 /// The smallest size of a label that is still worth showing.
 const LABEL_SCALE_MIN: Percent = Percent(82);
 /// The part of its wire after which a message is held, dropped or stopped by a wall, in percent.
 const HALFWAY: i32 = 50;
+/// The distance between the places that are tried for a label, in percent of its wire.
+const SLOT_STEP: usize = 5;
+/// Two arrows that are at most this far apart look like one line.
+const SAME_LINE_GAP: i32 = 3;
 /// The number of straight pieces that stand for a curved wire.
 const CURVE_PIECES: i32 = 20;
 
@@ -51,8 +58,9 @@ pub struct MovingMessage {
     pub is_meant: bool,
     /// Whether it gets only halfway.
     pub is_stopped: bool,
-    /// Whether it still waits at an ending. With a label, it would seem to be stuck on the way.
-    pub is_left_over: bool,
+    /// Whether it waits while the sentence is about something else. It is then an envelope on its
+    /// receiver, because on a wire it would seem to be a part of another arrow.
+    pub is_in_inbox: bool,
 }
 
 /// How a message looks in one layout. Parts are given by their index in the picture's template.
@@ -106,7 +114,7 @@ pub(super) fn paint_traffic(
 
 /// The way from one actor to another.
 struct Wire {
-    ends: (Actor, Actor),
+    ends: Option<(Actor, Actor)>,
     line: Polyline,
     slot: Option<LabelSlot>,
 }
@@ -120,10 +128,7 @@ struct PlacedLabel<'m> {
 /// A part, by all that decides its markup. Many lists have the same.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum PartKey {
-    Mark {
-        is_lost: bool,
-        has_arrow: bool,
-    },
+    Mark(TokenForm),
     Arrow {
         wire: usize,
         label: String,
@@ -147,8 +152,16 @@ impl TokenPainter<'_> {
     fn paint_list(&mut self, messages: &[MovingMessage]) -> Vec<Token> {
         let mut tokens: Vec<Token> = Vec::new();
         for (index, message) in messages.iter().enumerate() {
+            if message.is_in_inbox {
+                let to = message.flight.to;
+                let is_below = |other: &&MovingMessage| other.is_in_inbox && other.flight.to == to;
+                let n_below = messages[..index].iter().filter(is_below).count();
+                tokens.push(self.paint_envelope(to, count_to_i32(n_below)));
+                continue;
+            }
             let waits_ahead = |other: &&MovingMessage| {
                 other.flight.status == FlightStatus::Waiting
+                    && !other.is_in_inbox
                     && other.flight.has_same_way(&message.flight)
             };
             let n_ahead = messages[..index].iter().filter(waits_ahead).count();
@@ -157,16 +170,55 @@ impl TokenPainter<'_> {
 
         // Those that the sentence is about choose first.
         let mut order = Vec::from_iter(0..messages.len());
-        order.sort_by_key(|index| !messages[*index].is_meant);
+        let arrows = Vec::from_iter(
+            tokens
+                .iter()
+                .filter(|it| it.arrow.is_some())
+                .map(|it| it.wire),
+        );
+        // Of their copies, the first gets the label, so those whose label covers an arrow come late.
+        order.sort_by_key(|index| {
+            let is_clear = self
+                .find_clear_percent(tokens[*index].wire, &arrows)
+                .is_some();
+            (!messages[*index].is_meant, !is_clear)
+        });
         let mut placed = Vec::new();
         for index in order
             .into_iter()
             .filter(|index| wants_label(&messages[*index], messages))
         {
             tokens[index].label =
-                self.paint_label(&messages[index].flight, tokens[index], &mut placed);
+                self.paint_label(&messages[index].flight, tokens[index], &arrows, &mut placed);
         }
         tokens
+    }
+
+    /// Paints a message on the upper right corner of its receiver, on top of `n_below` others. The
+    /// script knows only wires, so it gets one that is a point.
+    fn paint_envelope(&mut self, receiver: Actor, n_below: i32) -> Token {
+        let layout = self.drawing.layout();
+        let card = layout.whole_rect(receiver);
+        let pitch = PILE_PITCH_PERCENT.of(layout.font().message_font_size());
+        let inset = pitch * (1 + n_below.min(PILE_MAX - 1));
+        let line = vec![point(card.right() - inset, card.top() + pitch / 2); 2];
+
+        let known = self.wires.iter().position(|wire| wire.line == line);
+        let wire = known.unwrap_or_else(|| {
+            self.wires.push(Wire {
+                ends: None,
+                line,
+                slot: None,
+            });
+            self.wires.len() - 1
+        });
+        Token {
+            wire,
+            range: (0, 0),
+            mark: self.add_mark(TokenForm::Envelope),
+            arrow: None,
+            label: None,
+        }
     }
 
     /// Paints a message without its label. `n_ahead` messages wait at the end of its wire.
@@ -186,11 +238,12 @@ impl TokenPainter<'_> {
 
         let is_lost = flight.status == FlightStatus::Lost;
         let has_arrow = message.is_meant && !is_lost && !message.is_stopped;
-        let mark = self.add_part(PartKey::Mark { is_lost, has_arrow }, |_| {
-            // On an arrow, a dart would look like a second head.
-            let token = draw_token(flight, (!has_arrow).then_some(point(1, 0)), font_size);
-            let body = token.get_children().last().expect("it has a body").clone();
-            Group::new().set("class", "token-mark").add(body)
+        let mark = self.add_mark(if is_lost {
+            TokenForm::Cross
+        } else if has_arrow {
+            TokenForm::Bead
+        } else {
+            TokenForm::Comet
         });
         let key = PartKey::Arrow {
             wire,
@@ -228,6 +281,7 @@ impl TokenPainter<'_> {
         &mut self,
         flight: &'m Flight,
         token: Token,
+        arrows: &[usize],
         placed: &mut Vec<PlacedLabel<'m>>,
     ) -> Option<(usize, i32, i32)> {
         let is_copy = |other: &PlacedLabel<'_>| {
@@ -237,10 +291,13 @@ impl TokenPainter<'_> {
         let Wire { line, slot, .. } = &self.wires[token.wire];
         let slot = slot.filter(|_| !placed.iter().any(is_copy))?;
 
-        // It follows a dart. On an arrow it rests in the middle, where it is easiest to read.
+        // It follows a token that has no arrow, and rests on one that has.
         let middle = (slot.start + slot.end) / 2;
         let (start, end) = if token.arrow.is_some() {
-            (middle, middle)
+            let percent = self
+                .find_clear_percent(token.wire, arrows)
+                .unwrap_or(middle);
+            (percent, percent)
         } else {
             token.range
         };
@@ -280,6 +337,33 @@ impl TokenPainter<'_> {
         Some((part, start, end))
     }
 
+    /// Returns the place nearest to the middle of its slot at which the label on a wire covers none
+    /// of the other arrows. One that runs through the same point is a part of the same line.
+    fn find_clear_percent(&self, wire: usize, arrows: &[usize]) -> Option<i32> {
+        let Wire { line, slot, .. } = &self.wires[wire];
+        let slot = (*slot)?;
+        let clear = (slot.start..=slot.end)
+            .step_by(SLOT_STEP)
+            .filter(|percent| {
+                let place = point_at(line, *percent);
+                let spot = Rect::from_point(place).grown(SAME_LINE_GAP);
+                let mut lines = arrows.iter().map(|arrow| &self.wires[*arrow].line);
+                lines.all(|line| {
+                    polyline::crosses(line, spot)
+                        || !polyline::crosses(line, slot.area.shifted(place))
+                })
+            });
+        clear.min_by_key(|percent| (2 * percent - slot.start - slot.end).abs())
+    }
+
+    fn add_mark(&mut self, form: TokenForm) -> usize {
+        let font_size = self.drawing.layout().font().message_font_size();
+        self.add_part(PartKey::Mark(form), |_| {
+            let body = draw_token_body(form, point(1, 0), font_size);
+            Group::new().set("class", "token-mark").add(body)
+        })
+    }
+
     fn add_part(&mut self, key: PartKey, draw: impl FnOnce(&Self) -> Group) -> usize {
         if let Some(index) = self.painted.get(&key) {
             return *index;
@@ -292,7 +376,11 @@ impl TokenPainter<'_> {
 
     /// Returns the index of the wire between two actors.
     fn find_wire(&mut self, from: Actor, to: Actor) -> usize {
-        if let Some(index) = self.wires.iter().position(|wire| wire.ends == (from, to)) {
+        if let Some(index) = self
+            .wires
+            .iter()
+            .position(|wire| wire.ends == Some((from, to)))
+        {
             return index;
         }
 
@@ -306,7 +394,7 @@ impl TokenPainter<'_> {
             ..slot
         };
         self.wires.push(Wire {
-            ends: (from, to),
+            ends: Some((from, to)),
             line: smooth(self.drawing.layout().route(from, to)),
             slot: if from <= to { slot } else { slot.map(reverse) },
         });
@@ -338,7 +426,7 @@ fn wants_label(message: &MovingMessage, all: &[MovingMessage]) -> bool {
     // On the arrow of another message, it would seem to be the label of that.
     let pair = |flight: &Flight| (flight.from.min(flight.to), flight.from.max(flight.to));
     let is_on_arrow = meant.any(|other| pair(&other.flight) == pair(&message.flight));
-    message.is_meant || (are_few && !is_on_arrow && !message.is_left_over)
+    message.is_meant || (are_few && !is_on_arrow && !message.is_in_inbox)
 }
 
 /// Returns the wrapping of a label that has to shrink least to fit a slot, and its scale. In a tie,

@@ -582,6 +582,8 @@ pub(crate) struct PlayContext {
     pub goal: Option<GoalTable>,
     /// The verdicts in the initial state, as the protocol words them.
     pub judged: Vec<String>,
+    /// The index of the one that the picture shows at its evidence, if it has room.
+    pub comparing_judge: Option<usize>,
     /// The demo as a space-time diagram in SVG.
     pub lanes: String,
     /// The sentences of the demo, in order.

@@ -5,7 +5,8 @@ use crate::ParsedScene;
 use crate::cast::RoleIndex;
 use crate::picture::space::{SeenKind, keep_wider_text};
 use crate::play::Play;
-use protocol::ast::Operator;
+use crate::run::conclusion::judge_world;
+use protocol::ast::{Operator, Quantifier};
 use protocol::eval_expr::EvalContext;
 use protocol::program::{Expr, Function, MessageId, RegisterId, RoleId, Trigger};
 use protocol::value::Value;
@@ -25,6 +26,8 @@ pub struct Traffic {
     pub outline_names: Vec<String>,
     /// The sets whose progress is shown at their owners.
     pub tallies: Vec<Tally>,
+    /// The verdict that stands at the actors who disagree.
+    pub comparison: Option<Comparison>,
     /// For each role of the cast, the widest label that waits for readers to deliver it.
     pub queued_labels: BTreeMap<RoleIndex, String>,
     /// For each such role, the roles from which these messages come.
@@ -46,6 +49,20 @@ pub struct Tally {
     pub needed: i32,
 }
 
+/// The first `judge` that compares the actors of a role with each other, as in `all a, b in
+/// replicas: …`, and has words for when they differ.
+#[derive(Clone, Debug)]
+pub struct Comparison {
+    /// Its position among the judges that the slide shows.
+    pub judge: usize,
+    /// That role in the cast.
+    pub role: RoleIndex,
+    /// Its verdict with a sign: `≠ out of sync`.
+    pub verdict: String,
+    /// Whether the story ends with that verdict. Only then does the layout keep room for it.
+    pub ends_story: bool,
+}
+
 /// Describes the traffic of a scene in whose runs these kinds have been seen.
 pub(crate) fn describe_traffic(scene: &ParsedScene, play: &Play, seen: &[SeenKind]) -> Traffic {
     let mut traffic = Traffic {
@@ -55,6 +72,7 @@ pub(crate) fn describe_traffic(scene: &ParsedScene, play: &Play, seen: &[SeenKin
             .collect(),
         outline_names: list_outline_names(scene, play),
         tallies: find_tallies(scene, play),
+        comparison: find_comparison(scene, play),
         is_endless: is_endless(play),
         ..Traffic::default()
     };
@@ -82,6 +100,26 @@ fn list_outline_names(scene: &ParsedScene, play: &Play) -> Vec<String> {
         names.push(name.to_string());
     }
     names
+}
+
+fn find_comparison(scene: &ParsedScene, play: &Play) -> Option<Comparison> {
+    let mut judges = play.displayed_judge_claims().enumerate();
+    judges.find_map(|(judge, (claim, _, no))| {
+        let Expr::Each(Quantifier::All, _, names, domain, _) = &claim.condition.body else {
+            return None;
+        };
+        let Expr::Everyone(id) = **domain else {
+            return None;
+        };
+        let role = scene.cast.role_index(&play.program().roles[id].name)?;
+        let may_differ = names.len() == 2 && scene.cast.role_size(role) > 1;
+        (may_differ && !no.is_empty()).then(|| Comparison {
+            judge,
+            role,
+            verdict: format!("≠ {no}"),
+            ends_story: judge_world(play, &play.world_after_story())[judge].holds == Some(false),
+        })
+    })
 }
 
 fn is_endless(play: &Play) -> bool {

@@ -39,6 +39,7 @@ pub(super) fn build_play_context(
     let story = describe::describe_story_events(play);
     let judgements = judge_world(play, play.opening().world()).into_iter();
     let judged = judgements.map(|judgement| judgement.text.to_string());
+    let comparison = scene.picture.traffic().comparison.as_ref();
 
     let mut listing = String::new();
     let mut rules = Default::default();
@@ -52,6 +53,7 @@ pub(super) fn build_play_context(
 
     PlayContext {
         judged: judged.collect(),
+        comparing_judge: comparison.map(|comparison| comparison.judge),
         lanes: space_time_diagram::draw_space_time_diagram(play, looks, &story),
         story: story.into_iter().map(|moment| moment.sentence).collect(),
         told: story_sentences_html(scene, play),

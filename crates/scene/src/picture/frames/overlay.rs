@@ -9,6 +9,7 @@ use crate::picture::frames::outlines::{Outline, find_outlines};
 use crate::picture::frames::reason::RefusalReason;
 use crate::play::Play;
 use crate::play::verdict::{self, Reads};
+use crate::run::conclusion::judge_world;
 use crate::{Picture, View};
 use protocol::ast::Quantifier;
 use protocol::program::{Claim, Condition, Expr, RegisterId};
@@ -57,6 +58,9 @@ pub struct Blame {
     pub values: Vec<(Actor, usize)>,
     /// Whether the actors disagree. Otherwise they may do the same, like two leaders.
     pub is_disagreement: bool,
+    /// Whether they are the evidence for the verdict of the picture's
+    /// [`Comparison`](crate::picture::traffic::Comparison).
+    pub has_verdict: bool,
 }
 
 /// Finds the overlays of one story.
@@ -212,9 +216,19 @@ impl<'a> OverlayFinder<'a> {
             .filter_map(|value| Some((value.actor, value.index_in(picture)?)))
             .collect();
         Some(Blame {
+            has_verdict: is_disagreement && self.fails_comparison(world, &actors),
             actors,
             values,
             is_disagreement,
+        })
+    }
+
+    /// Whether a judge compares these actors, and finds that they differ.
+    fn fails_comparison(&self, world: &World, actors: &[Actor]) -> bool {
+        let comparison = self.picture.traffic().comparison.as_ref();
+        comparison.is_some_and(|comparison| {
+            actors.iter().all(|actor| actor.role == comparison.role)
+                && judge_world(self.play, world)[comparison.judge].holds == Some(false)
         })
     }
 }
