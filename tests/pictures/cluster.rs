@@ -71,21 +71,25 @@ fn one_line_around_the_cards_stands_for_the_wires_that_skip_a_lane() {
 }
 
 #[test]
-fn arrowheads_at_one_card_are_apart_and_their_label_covers_one_arrow() {
+fn arrowheads_at_one_card_are_apart_and_their_label_covers_no_other() {
     for viewport in [WIDE, TALL] {
         let (occupied, layout) = place(ANSWERS, viewport);
         let arrows = solid_lines(&occupied);
-        assert_eq!(arrows.len(), 3);
 
-        let tips = arrows.iter().filter_map(|arrow| arrow.points.last());
-        let tips = Vec::from_iter(tips.map(|tip| Rect::from_point(*tip)));
+        // A heading may cut an arrow into two lines.
+        let chair = layout.actor_rects().next().expect("it is the first");
+        let ends = arrows.iter().filter_map(|arrow| arrow.points.last());
+        let mut tips = Vec::from_iter(ends.map(|tip| Rect::from_point(*tip)));
+        tips.retain(|tip| chair.gap_to(*tip) < 5);
+        assert_eq!(tips.len(), 3, "{arrows:?}");
         for (one, other) in [(0, 1), (1, 2), (0, 2)] {
             let head_width = layout.font().value_size * 3 / 4;
             assert!(tips[one].gap_to(tips[other]) >= head_width, "{tips:?}");
         }
 
         let label = area_of(&occupied, "yes");
-        assert_eq!(arrows.iter().filter(|it| it.crosses(label)).count(), 1);
+        let n_covered = arrows.iter().filter(|it| it.crosses(label)).count();
+        assert!(n_covered <= 1, "{label:?}, {arrows:?}");
     }
 }
 

@@ -386,10 +386,17 @@ fn the_values_that_break_a_claim_are_marked_and_joined_on_paper_and_in_animation
             assert_eq!(picture.matches("class=\"value blamed\"").count(), 2);
             assert!(picture.contains(sign), "{claim}");
         }
-        // A `judge` blames nobody while a message could still settle the matter.
         let is_blamed: Vec<bool> = printed.iter().map(|it| it.contains("blame")).collect();
-        assert_eq!(is_blamed, [false, false, until == "same"], "{claim}");
+        assert_eq!(is_blamed, [false, false, true], "{claim}");
     }
+
+    // Without words for it, a `judge` blames nobody while a message could still settle the matter.
+    let protocol = format!("{protocol}judge same \"alike\" else \"\"\n    {same}\n");
+    let story = story.replace("BROKEN", "cook(1).dish = soup and cook(2).dish = pie");
+    let inputs = make_deck(&protocol, &format!("{scene}{story}"), "");
+    let printed = pictures(&build_or_panic(&inputs), "print.html");
+    let is_blamed: Vec<bool> = printed.iter().map(|it| it.contains("blame")).collect();
+    assert_eq!(is_blamed, [false, false, false, true]);
 
     let peaceful = make_deck(KITCHEN, &kitchen("a", ["soup", "pie"], ""), "");
     assert!(!animate(&peaceful).contains("class=\"blame\""));

@@ -58,10 +58,10 @@ pub async fn waiting_message_is_an_envelope_on_its_receiver(browser: &mut Browse
       const isOnCard = left < x + width && x < right && top < y + height && y < bottom;
       const isOnTop = it.contains(document.elementFromPoint(x + width / 2, y + height / 2));
       const hasWire = !!document.querySelector(`.route.busy[data-between$=\"${it.dataset.to}\"]`);
-      return isOnCard && isOnTop && !hasWire;
+      return [isOnCard, isOnTop, hasWire];
     }";
     let are_at_receivers = map_elements(browser, ".inbox .token", describe).await;
-    assert_eq!(are_at_receivers, json!([true, true]));
+    assert_eq!(are_at_receivers, json!(vec![[true, true, false]; 2]));
 }
 
 /// Other acceptors refuse while the sentence about the first one is still shown.

@@ -294,8 +294,11 @@ pub async fn actor_names_contain_the_visible_text(browser: &mut Browser) {
         }
     }
     open_at_beat(browser, deck(), SPREAD, 2).await;
-    let heard = name_of(browser, "node 1").await.replace(['(', ')'], "");
-    assert!(heard.starts_with("N1 node, is leader, has milk"), "{heard}");
+    let heard = name_of(browser, "node 1").await;
+    assert!(
+        heard.starts_with("N1, is leader, has milk (node)"),
+        "{heard}"
+    );
 }
 
 /// In a contrast theme, values keep their colours, and everything else has those of the theme.

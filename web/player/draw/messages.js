@@ -109,8 +109,8 @@ export class Messages {
         const pile = waiting.filter((it) => it.envelope.to === envelope.to);
         const { x, y, width, height } = actors[envelope.to.id].area;
         const pitch = PILE_PITCH * letter;
-        const inset = pitch * Math.min(pile.indexOf(one) + 1, PILE_MAX);
-        token.drawEnvelope({ x: x + width / 2 - inset, y: y - height / 2 + pitch / 2 }, letter);
+        const inset = pitch * (1 + Math.min(pile.indexOf(one) + 1, PILE_MAX));
+        token.drawEnvelope({ x: x + width / 2 - inset, y: y - height / 2 + pitch }, letter);
         if (envelope === this.#pointed) return { envelope, token, wire: route, part: 1 };
         token.showLabel();
         return [];

@@ -5,7 +5,7 @@
  * @import { ActorSlots, Point, Rect } from "../../shared/api.js"
  * @import { Actor, Happening, Moment, Scene, World } from "../types.js"
  * @import { Figure } from "./figure.js"
- * @import { Shown } from "../../slide/draw/layout.js"
+ * @import { Shown, Wire } from "../../slide/draw/layout.js"
  *
  * @typedef {{ members: Actor[], name: string, fill: string | undefined }} Outline
  */
@@ -13,11 +13,13 @@ import { find } from "../../shared/make.js";
 import { changedRegisters } from "../simulation/subject.js";
 import { membersOf } from "../simulation/knowledge.js";
 import { saysSuccess } from "../simulation/sign.js";
-import { toCorner } from "../../slide/draw/layout.js";
+import { overlaps, toCorner } from "../../slide/draw/layout.js";
 import { setData, shape } from "../../slide/draw/shape.js";
 
 /** The gap between a card and its tick, and the width of a halo. */
 const [TICK_GAP, HALO] = [5, 6];
+/** The average width of a bold letter, and the height of a pill. An em is the font size. */
+const [LETTER_WIDTH_EM, PILL_HEIGHT_EM] = [0.58, 1.45];
 
 /**
  * The outlines in a world: the sets of actors that are up, unless they are empty. If a role has
@@ -95,8 +97,33 @@ function chooseEvent(scene, past, told, hasEnded) {
   return (hasEnded && past.find(succeeds)) || (isAbout ? told : undefined);
 }
 
-/** @type {(outlines: Outline[], figures: Figure[], layout: Shown) => Element[]} */
-function drawSets(outlines, figures, { actors, letter, tagLetter }) {
+/**
+ * The name of a set, beyond the bracket beside some cards. If the next lane is in the way, it lies
+ * inside the bracket, where the first two of them meet.
+ * @type {(name: string, cards: Rect[], side: number, layout: Shown) => SVGElement | undefined}
+ */
+function drawName(name, [first, ...others], side, { actors, letter, tagLetter }) {
+  const width = (name.length * LETTER_WIDTH_EM + 1) * tagLetter;
+  const spine = first.x + side * (first.width / 2 + TICK_GAP + letter / 2);
+  const y = (first.y + (others.at(-1) ?? first).y) / 2;
+  const beyond = { x: spine + (side * width) / 2, y, width, height: PILL_HEIGHT_EM * tagLetter };
+  const hasRoom = !actors.some(({ area }) => overlaps(area, beyond, 0));
+  if (!hasRoom && !others.length) return undefined;
+
+  const place = hasRoom ? beyond
+    : { ...beyond, x: spine - (side * width) / 2, y: (first.y + others[0].y) / 2 };
+  const plate = shape("rect", { class: "plate round", rx: place.height / 2, ...toCorner(place) });
+  const label = shape("g", { class: "set-label", "font-size": tagLetter });
+  label.append(hasRoom ? "" : plate, shape("text", { x: place.x, y: place.y, dy: ".35em" }, name));
+  return label;
+}
+
+/**
+ * Returns the brackets and halos, and adds their names to `names`.
+ * @type {(outlines: Outline[], figures: Figure[], layout: Shown, names: Element) => Element[]}
+ */
+function drawSets(outlines, figures, layout, names) {
+  const { actors, letter } = layout;
   return outlines.map(({ members, name, fill }, nth) => {
     const [first] = members;
     // Without a colour of its own, it has that of its members' role.
@@ -110,15 +137,15 @@ function drawSets(outlines, figures, { actors, letter, tagLetter }) {
       const isAdjacent = members.every(({ id }, index) => id === first.id + index);
       const runs = isAdjacent ? [cards] : cards.map((card) => [card]);
       group.append(...runs.map((run) => drawBracket(run, side, nth + 1, letter)));
-      // Beside a lane, the layout has room for one name. It is never next to an outsider.
+      // The name is never next to an outsider.
       if (side.x && outlines.length === 1) {
-        const x = cards[0].x + side.x * (cards[0].width / 2 + letter);
         const run = cards.filter((_, index) => members[index].id === first.id + index);
-        const y = (cards[0].y + run[run.length - 1].y) / 2;
-        const anchor = side.x < 0 ? "before" : "after";
-        group.appendChild(shape("g", { class: `set-label ${anchor}`, "font-size": tagLetter }))
-          .append(shape("text", { x, y, dy: ".35em" }, name));
-        setData(find(".set-label", group), "fill", fill);
+        const label = drawName(name, run, side.x, layout);
+        if (label) {
+          label.classList.add(figures[first.id].roleClass);
+          setData(label, "fill", fill);
+          names.append(label);
+        }
       }
       return group;
     }
@@ -132,12 +159,24 @@ function drawSets(outlines, figures, { actors, letter, tagLetter }) {
 }
 
 /**
+ * Whether an arrow passes the place of the bracket below an actor.
+ * @type {(layout: Shown, id: number, arrows: Wire[]) => boolean}
+ */
+function isUnderArrow({ actors, letter }, id, arrows) {
+  const { side, area } = actors[id];
+  const below = { ...area, y: area.y + (area.height + letter) / 2, height: letter };
+  return !!side?.y && arrows.some((arrow) => arrow.crosses(below));
+}
+
+/**
  * Returns a function that draws the outlines of a moment into `layer`, or none. `own` has the event
  * that the sentence is about, and whether the run has ended, if that is the reader's own.
- * @type {(layer: Element, scene: Scene, figures: Figure[]) => (moment: Moment | undefined,
- *   layout: Shown, knower?: Actor, own?: { told?: Happening, hasEnded: boolean }) => void}
+ * Their names go into `names`, above the cards.
+ * @type {(layer: Element, names: Element, scene: Scene, figures: Figure[])
+ *   => (moment: Moment | undefined, layout: Shown, knower?: Actor,
+ *   own?: { told?: Happening, hasEnded: boolean }) => void}
  */
-export function outlinesOf(layer, scene, figures) {
+export function outlinesOf(layer, names, scene, figures) {
   /** @type {any[]} */
   let drawn = [];
 
@@ -145,12 +184,15 @@ export function outlinesOf(layer, scene, figures) {
     const from = [moment?.world, layout, knower, own?.told, own?.hasEnded];
     if (from.every((it, nth) => it === drawn[nth])) return;
     drawn = from;
+    names.replaceChildren();
     if (!moment) return layer.replaceChildren();
     const event = own && chooseEvent(scene, moment.past, own.told, own.hasEnded);
     const owners = knower ? [knower] : own ? (event ? [event.me] : []) : scene.actors;
-    // A bracket at one member says no more than the tally.
+    const arrows = own?.told?.sent.map(({ from, to }) => layout.wires.between(from, to)) ?? [];
+    // A bracket at one member says no more than the tally. On a phone, one may be in the way.
     const outlines = findOutlines(scene, moment.world, owners, figures)
-      .filter(({ members }) => !event || members.length > 1);
-    layer.replaceChildren(...drawSets(outlines, figures, layout));
+      .filter(({ members }) => !event || members.length > 1)
+      .filter(({ members }) => !members.some(({ id }) => isUnderArrow(layout, id, arrows)));
+    layer.replaceChildren(...drawSets(outlines, figures, layout, names));
   };
 }

@@ -129,12 +129,13 @@ export class Stage {
     find(".roles", svg).before(this.#messages.group);
     const [world, [below, above]] = [find(".world", svg), this.#frames.groups];
     if (find(".shapes", svg) && !lines.length) {
-      const [outlines, wall, blame, reason, old] = ["sets", "wall", "blame", "reason", "old"]
+      const layers = ["sets", "sets", "wall", "blame", "reason", "old"];
+      const [outlines, names, wall, blame, reason, old] = layers
         .map((name) => shape("g", { class: name, "aria-hidden": "true" }));
       const tallies = shape("g", {});
       this.#messages.group.before(outlines, wall);
-      world.append(tallies, blame, reason, old);
-      this.#drawOutlines = parts.outlinesOf?.(outlines, scene, this.#figures);
+      world.append(tallies, names, blame, reason, old);
+      this.#drawOutlines = parts.outlinesOf?.(outlines, names, scene, this.#figures);
       this.#drawWall = parts.wallOf?.(wall, scene.actors);
       this.#drawTallies = parts.talliesOf?.(tallies, scene, this.#figures, data.tallies);
       this.#drawSigns = signsOf(blame, this.#figures, this.#frames);

@@ -25,7 +25,7 @@ const BEAD = "M-5 0a5 5 0 1 0 0-.1z";
 /** Without an arrow, a tail shows the direction. */
 const COMET = `${BEAD}h-9`;
 const CROSS = "M-6-6 6 6M6-6-6 6";
-const ENVELOPE = "M-13-9h26v18h-26zl13 11 13-11";
+const ENVELOPE = "M-13-9h26v18h-26zm26 0L0 2-13-9";
 const ARROWHEAD = "M0 0-17 9v-18z";
 /** The circle that takes clicks, in units. A dot alone is too small to point at. */
 const HIT_RADIUS = 18;
@@ -166,7 +166,9 @@ export class Token {
       ? findClearPercent(wire, arrows, size) ?? (start + end) / 2
       : Math.max(start, Math.min(100 * progress, end));
     const { x, y } = wire.at(percent / 100);
-    return { ...size, x: x + slot.x, y: y + slot.y };
+    // In a slot beside its wire, a narrow label keeps to the edge that is next to the wire.
+    const slack = (Math.sign(slot.x) * (slot.width - size.width)) / 2;
+    return { ...size, x: x + slot.x - slack, y: y + slot.y };
   }
 
   /** Shows its label in an area, or hides it. @param {Rect} [area] */

@@ -69,8 +69,9 @@ export function findBlame(scene, { world, flying }, verdict, isNow) {
   }
 
   // A claim beside the picture is often false for want of something, which nobody is to blame for.
-  // So only a disagreement counts, and only once both have a value and no message can settle it.
-  for (const { condition: claim } of flying.size ? [] : scene.judges) {
+  // So only a disagreement counts, once both have a value. Unless the judge has words for it
+  // already, that waits until no message can settle it.
+  for (const { condition: claim } of scene.judges.filter(({ no }) => no || !flying.size)) {
     /** @type {Blame["read"]} */
     const read = [];
     if (valueOrMissing(claim, { scene, world, flying, locals: [], read }) !== false) continue;

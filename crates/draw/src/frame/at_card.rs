@@ -66,7 +66,7 @@ impl Placer<'_> {
                 let found = self.list_plates_at(text, anchor, gap).find(|plate| {
                     !self.is_between_cards(plate.area, actor)
                         && (may_touch || !self.is_at_another_card(plate.area, &[actor]))
-                        && self.can_point(plate.area, anchor.target, card)
+                        && self.can_point(plate.area, anchor.target)
                 });
                 if let Some(plate) = found {
                     let pointed_at = vec![anchor.target];
@@ -153,10 +153,13 @@ impl Placer<'_> {
             })
     }
 
-    /// Returns whether a pointer passes no text outside of its card, and touches no arrow.
-    fn can_point(&self, plate: Rect, target: Rect, card: Rect) -> bool {
+    /// Returns whether a pointer passes no text, and touches no arrow.
+    fn can_point(&self, plate: Rect, target: Rect) -> bool {
         let [start, end] = pointer_ends(plate, target, self.font_size);
-        let outside = [start, card.grown(1).nearest_to(start)];
+        let strikes_text = self.occupied.items.iter().any(|item| {
+            matches!(item.kind, ItemKind::Text | ItemKind::Plate)
+                && polyline::crosses(&[start, end], item.area.grown(-1))
+        });
 
         let is_arrow = |points: &Vec<Point>| {
             let mut brackets = self.brackets.iter();
@@ -168,6 +171,6 @@ impl Placer<'_> {
             let mut lines = self.occupied.lines.iter();
             lines.any(|line| !line.is_faint && line.crosses(spot) && is_arrow(&line.points))
         });
-        !touches_arrow && !self.occupied.covers_text(polyline::bounds(&outside))
+        !touches_arrow && !strikes_text
     }
 }

@@ -1,19 +1,24 @@
 //! Places the brackets beside a lane, with which sets, callouts and violations join their actors.
 //!
 //! Two brackets are equally far from the cards if one ends where the other begins, or before that.
-//! Otherwise, the later one goes around the earlier.
+//! Otherwise, the later one goes around the earlier. A lane that is too close to the next one for
+//! any words has its brackets on the other side while no arrow is there.
 
+use crate::frame::occupied::ItemKind;
 use crate::frame::placer::{PlacedBracket, Placer};
 use crate::frame::plate::CLEARANCE;
 use crate::geometry::polyline::{self, Polyline};
 use crate::geometry::{Rect, Side, point};
 use crate::layout::note::{Plate, bracket_depth};
-use crate::parts::bracket::{self, BracketEnd};
+use crate::parts::bracket::{self, BracketEnd, CORNER_RADIUS};
+use scene::appearance::flight::Flight;
 use scene::cast::{Actor, RoleIndex};
 use svg::node::element::Path;
 
 /// The gap between the cards and a text on the side that has no brackets.
 const OPPOSITE_GAP: i32 = 6;
+/// The room for a bracket with one short word, in multiples of the font size.
+const WORDS_EM: i32 = 4;
 /// The step by which a text slides along its bracket.
 const SLIDE_STEP: usize = 4;
 
@@ -24,7 +29,32 @@ impl Placer<'_> {
         if members.iter().any(|member| member.role != role) {
             return None;
         }
-        self.layout.shapes().note_side(role)
+        let side = self.layout.shapes().note_side(role)?;
+        if side == Side::Below {
+            return Some(side);
+        }
+
+        let lane = self.bounds_of(&Vec::from_iter(self.picture.cast().actors_of_role(role)))?;
+        let strip = |side| {
+            let width = WORDS_EM * self.font_size;
+            let middle = lane.project(side, lane.centre()).moved(side, width / 2 + 1);
+            Rect {
+                x: middle.x,
+                width,
+                ..lane
+            }
+        };
+        let has_room = |strip: Rect| {
+            self.occupied.bounds.contains(strip) && !self.is_on_another_card(strip, &[])
+        };
+        let other = strip(side.opposite());
+        let is_crossed =
+            |flight: &Flight| polyline::crosses(&self.layout.route(flight.from, flight.to), other);
+        let changes_sides = !has_room(strip(side))
+            && has_room(other)
+            && self.occupied.count_faint_lines(other) == 0
+            && !self.moment.flights.iter().any(is_crossed);
+        Some(if changes_sides { side.opposite() } else { side })
     }
 
     /// Reserves a bracket that keeps clear of the earlier ones of its lane, and returns its lines.
@@ -80,7 +110,7 @@ impl Placer<'_> {
     }
 
     /// Finds a place in which a text plainly belongs to the bracket of these actors: beyond it, or
-    /// in its line if it would touch the next actors there.
+    /// if it would touch the next actors there, in its line or on the two cards that it joins.
     pub(super) fn find_plate_at_own_bracket<'t>(
         &self,
         text: &'t str,
@@ -89,22 +119,37 @@ impl Placer<'_> {
         self.find_plate_beyond_brackets(text, members)
             .filter(|plate| !self.is_at_another_card(plate.area, members))
             .or_else(|| self.find_plate_on_bracket(text, members))
+            .or_else(|| self.find_plate_on_seam(text, members))
     }
 
-    /// Reserves and returns the short line from the bracket of these actors to a plate beyond it.
+    /// Reserves and returns the line from the bracket of these actors to a plate that stands beyond
+    /// it, or past one of its ends.
     pub(super) fn add_stem(&mut self, plate: Rect, members: &[Actor]) -> Option<Polyline> {
         let side = self.bracket_side(members)?;
         let outline = polyline::bounds(self.find_bracket(members)?.longest_line());
-        let end = plate.project(side.opposite(), plate.centre());
-        let start = outline.project(side, end);
+        let level = outline.project(side, plate.centre());
+        let start = outline.nearest_to(level);
 
-        let is_level = outline.grown(1).contains(Rect::from_point(start));
-        let is_beyond = start.moved(side, start.distance_to(end)) == end;
-        if !is_level || !is_beyond {
+        let stem = if start == level {
+            let end = plate.project(side.opposite(), level);
+            let is_beyond = start.moved(side, start.distance_to(end)) == end;
+            is_beyond.then(|| vec![start, end])?
+        } else {
+            // It leaves the straight part of the bracket, and turns towards the plate.
+            let start = start.towards(outline.project(side, outline.centre()), CORNER_RADIUS);
+            if plate.contains(Rect::from_point(level)) {
+                vec![start, plate.nearest_to(start)]
+            } else {
+                vec![start, level, plate.nearest_to(level)]
+            }
+        };
+
+        let mut items = self.occupied.items.iter();
+        if items.any(|item| polyline::crosses(&stem, item.area)) {
             return None;
         }
-        self.occupied.add_line(vec![start, end]);
-        Some(vec![start, end])
+        self.occupied.add_line(stem.clone());
+        Some(stem)
     }
 
     /// Returns which ends of a bracket leave room for another one of this moment.
@@ -168,25 +213,63 @@ impl Placer<'_> {
         }
         let ends = polyline::bounds(own.longest_line());
         let is_free = |area: Rect| {
-            let mut lines = self.occupied.lines.iter().filter(|line| !line.is_faint);
-            self.occupied.is_free(area, CLEARANCE)
+            self.occupied.bounds.contains(area)
                 && !self.occupied.continues_heading(area)
-                && !lines.any(|line| line.crosses(area) && !own.lines.contains(&line.points))
+                && self.covers_only_own_cards(area, own)
         };
 
-        self.list_plates(text).into_iter().find_map(|plate| {
+        let places = self.list_plates(text).into_iter().filter_map(|plate| {
+            // It keeps clear of the cards' borders if it can, and else rises into their padding.
+            let half_height = plate.area.height / 2 + CLEARANCE;
+            let lowered = ends.bottom().max(ends.top() + half_height);
+            let raised = ends
+                .bottom()
+                .min(self.occupied.bounds.bottom() - half_height);
+
             let leeway = (ends.width - plate.area.width - self.font_size) / 2;
-            // If it can, it keeps clear of the cards' borders, which may be thick.
-            let lowered = ends.top() + plate.area.height / 2 + CLEARANCE;
             let area = (0..=leeway)
                 .step_by(SLIDE_STEP)
                 .flat_map(|offset| [offset, -offset])
-                .flat_map(|offset| {
-                    [lowered.max(ends.bottom()), ends.bottom()].map(|y| point(ends.x + offset, y))
-                })
+                .flat_map(|offset| [lowered, raised].map(|y| point(ends.x + offset, y)))
                 .map(|centre| plate.area.shifted(centre))
                 .find(|area| is_free(*area))?;
             Some(Plate { area, ..plate })
+        });
+        places.min_by_key(|plate| self.is_on_another_card(plate.area, &[]))
+    }
+
+    /// Returns whether an area covers nothing but a bracket and empty parts of its members' cards.
+    fn covers_only_own_cards(&self, area: Rect, own: &PlacedBracket) -> bool {
+        let mut items = self.occupied.items.iter();
+        let mut lines = self.occupied.lines.iter().filter(|line| !line.is_faint);
+        !self.is_on_another_card(area.grown(CLEARANCE), &own.members)
+            && !items.any(|it| it.kind != ItemKind::Surface && it.area.overlaps(area, CLEARANCE))
+            && !lines.any(|line| line.crosses(area) && !own.lines.contains(&line.points))
+    }
+
+    /// Finds the place inside a bracket beside two cards, across the edges at which they meet.
+    fn find_plate_on_seam<'t>(&self, text: &'t str, members: &[Actor]) -> Option<Plate<'t>> {
+        let side = self.bracket_side(members)?;
+        let runs = self.list_runs(members);
+        let ([run], Side::Left | Side::Right) = (&runs[..], side) else {
+            return None;
+        };
+        let &[upper, lower] = &run[..] else {
+            return None;
+        };
+        let own = self.find_bracket(members)?;
+        let seam = point(0, (upper.bottom() + lower.top()) / 2);
+        let tip = polyline::bounds(own.longest_line()).project(side, seam);
+
+        let font = self.layout.font();
+        let sizes = [font.label_font_size(), font.tag_font_size()];
+        sizes.into_iter().find_map(|font_size| {
+            let pill = Plate::pill(vec![text], font_size);
+            let area = pill
+                .area
+                .shifted(tip.moved(side.opposite(), pill.area.width / 2));
+            self.covers_only_own_cards(area, own)
+                .then_some(Plate { area, ..pill })
         })
     }
 

@@ -293,8 +293,11 @@ impl Placer<'_> {
         let spot = Rect::from_point(point_at(wire.corners, position.percent)).grown(LABEL_GAP);
         let along = wire.copies.iter().filter(|it| polyline::crosses(it, spot));
         let own = along.chain(&wire.refused);
-        let n_own = count_to_i32(own.filter(|it| polyline::crosses(it, area)).count());
-        let n_others = self.occupied.count_lines(area) - n_own - i32::from(is_on_wire);
+        // Its outline would cut into a line that it only touches.
+        let outline = area.grown(LABEL_GAP);
+        let own = own.map(|it| &it[..]).chain([wire.corners]);
+        let n_own = count_to_i32(own.filter(|it| polyline::crosses(it, outline)).count());
+        let n_others = self.occupied.count_lines(outline) - n_own;
         total + cost::HIDES_OTHER_LINE * n_others.max(0)
     }
 

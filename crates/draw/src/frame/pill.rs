@@ -23,6 +23,9 @@ impl Placer<'_> {
         subject: Rect,
         actors: &[Actor],
     ) -> Plate<'t> {
+        if plate.is_pill {
+            return plate;
+        }
         let old = plate.area;
         let away = side_of(old, subject);
         // One that interrupts a line stays on it, and one that touches its bracket gets a stem.

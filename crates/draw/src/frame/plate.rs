@@ -37,8 +37,6 @@ mod cost {
     pub(crate) const HIDES_PANEL_EDGE: i32 = 240;
     /// For each item within half the font size.
     pub(crate) const CROWDED: i32 = 80;
-    /// There, it would seem to be about both.
-    pub(crate) const BETWEEN_CARDS: i32 = 1200;
     pub(crate) const NEARER_TO_ANOTHER_CARD: i32 = 600;
     /// There, it would seem to be about the actor of that row.
     pub(crate) const IN_ANOTHER_ROW: i32 = 700;
@@ -59,7 +57,7 @@ pub(super) fn pointer_ends(plate: Rect, target: Rect, font_size: i32) -> [Point;
     let in_plate = plate.grown(-font_size).nearest_to(in_target);
     [
         plate.exit(in_plate, in_target),
-        target.exit(in_target, in_plate),
+        target.grown(CLEARANCE).exit(in_target, in_plate),
     ]
 }
 
@@ -232,7 +230,7 @@ impl Placer<'_> {
         let is_between =
             targets.len() == 1 && owner.is_some_and(|it| self.is_between_cards(area, it));
         if is_between {
-            total += cost::BETWEEN_CARDS;
+            return None;
         }
         if self.is_nearer_to_another_card(area, targets) {
             total += cost::NEARER_TO_ANOTHER_CARD;

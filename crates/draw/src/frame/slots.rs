@@ -89,7 +89,7 @@ impl<'a> SlotFinder<'a> {
             })
             .collect();
 
-        let x = size.width / 2 + self.placer.font_size;
+        let x = size.width / 2 + self.placer.font_size / 2;
         let y = size.height / 2 + self.placer.percent_of_font(VERTICAL_GAP_PERCENT);
         // On a trunk at the lower edge of the picture, it has to rise a little.
         let raised = point(0, -size.height / 5);

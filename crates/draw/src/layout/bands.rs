@@ -196,6 +196,12 @@ impl Bands<'_> {
             return None;
         }
 
+        // Wires that skip a band pass it on the right, if the cards can make room for them.
+        let spare = width - lane.n_actors * (cell.width + gap) + gap;
+        let has_trunk = lane.n_actors > 1 && !needs.list_trunks().is_empty();
+        let trunk_room = i32::from(has_trunk) * spare.min(scale.em(TRUNK_ROOM));
+        let width = width - trunk_room;
+
         let preferred_pitch = if is_straight {
             cell.width + pair_gap.max(PAIR_GAP.of(width))
         } else if needs.is_tall {
@@ -203,11 +209,7 @@ impl Bands<'_> {
         } else {
             (cell.width + 2 * gap).max(width / (lane.n_actors + 1))
         };
-        // Wires that skip a band pass it on the right, if the cards can make room for them.
-        let spare = width - lane.n_actors * (cell.width + gap) + gap;
-        let has_trunk = lane.n_actors > 1 && !needs.list_trunks().is_empty();
-        let trunk_room = i32::from(has_trunk) * spare.min(scale.em(TRUNK_ROOM));
-        let pitch_max = (width - trunk_room - cell.width) / (lane.n_actors - 1).max(1);
+        let pitch_max = (width - cell.width) / (lane.n_actors - 1).max(1);
         let pitch = preferred_pitch.min(pitch_max);
 
         let mut block = Block::line(Formation::Row, form, cell, lane.n_actors, pitch);

@@ -27,7 +27,8 @@ pub(crate) struct Plate<'a> {
     pub area: Rect,
     pub font_size: i32,
     pub lines: Vec<&'a str>,
-    pub corner_radius: i32,
+    /// Whether it has round ends and an outline.
+    pub is_pill: bool,
 }
 
 impl<'a> Plate<'a> {
@@ -42,7 +43,7 @@ impl<'a> Plate<'a> {
             area: Rect::from_centre(ORIGIN, size),
             font_size,
             lines,
-            corner_radius: font_size / 3,
+            is_pill: false,
         }
     }
 
@@ -52,8 +53,16 @@ impl<'a> Plate<'a> {
         let extra = PILL_PADDING.at(font_size);
         plate.area.width += extra.width;
         plate.area.height += extra.height;
-        plate.corner_radius = (PADDING + PILL_PADDING.height + LINE_HEIGHT).of(font_size) / 2;
+        plate.is_pill = true;
         plate
+    }
+
+    pub fn corner_radius(&self) -> i32 {
+        if self.is_pill {
+            (PADDING + PILL_PADDING.height + LINE_HEIGHT).of(self.font_size) / 2
+        } else {
+            self.font_size / 3
+        }
     }
 
     /// Returns how far its centre is from something on one side of which it stands.

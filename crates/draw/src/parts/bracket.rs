@@ -9,7 +9,7 @@ use crate::layout::note::{TICK_GAP, bracket_depth};
 
 /// The distance between the dots beside a card that the bracket skips.
 const DOT_GAP: i32 = 12;
-const CORNER_RADIUS: i32 = 10;
+pub(crate) const CORNER_RADIUS: i32 = 10;
 
 /// A short line from a bracket towards a card.
 struct BracketTick {

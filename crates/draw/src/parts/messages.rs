@@ -32,7 +32,7 @@ const BEAD: &str = "M-5 0a5 5 0 1 0 0-.1z";
 /// A dot that flies to the right by itself, and has a tail.
 const COMET: &str = "M-5 0a5 5 0 1 0 0-.1zh-9";
 const CROSS: &str = "M-6-6 6 6M6-6-6 6";
-const ENVELOPE: &str = "M-13-9h26v18h-26zl13 11 13-11";
+const ENVELOPE: &str = "M-13-9h26v18h-26zm26 0L0 2-13-9";
 
 /// The ways to draw a message without a label.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -11,7 +11,8 @@ impl Plate<'_> {
         let step = LINE_HEIGHT.of(self.font_size);
         let top = self.area.y - (count_to_i32(self.lines.len()) - 1) * step / 2;
 
-        let mut group = group.add(draw_rounded_rect("plate", self.area, self.corner_radius));
+        let class = if self.is_pill { "plate round" } else { "plate" };
+        let mut group = group.add(draw_rounded_rect(class, self.area, self.corner_radius()));
         for (row, line) in (0..).zip(&self.lines) {
             let text = Text::new(*line).set("dy", ".35em");
             group = group.add(text.set("x", self.area.x).set("y", top + row * step));

@@ -200,8 +200,8 @@ impl TokenPainter<'_> {
         let layout = self.drawing.layout();
         let card = layout.whole_rect(receiver);
         let pitch = PILE_PITCH_PERCENT.of(layout.font().message_font_size());
-        let inset = pitch * (1 + n_below.min(PILE_MAX - 1));
-        let line = vec![point(card.right() - inset, card.top() + pitch / 2); 2];
+        let inset = pitch * (2 + n_below.min(PILE_MAX - 1));
+        let line = vec![point(card.right() - inset, card.top() + pitch); 2];
 
         let known = self.wires.iter().position(|wire| wire.line == line);
         let wire = known.unwrap_or_else(|| {

@@ -142,16 +142,13 @@ impl<'a> OverlayFinder<'a> {
     }
 
     /// A `judge` claim is often false for want of something, which nobody is to blame for. So only
-    /// a disagreement between two counts, and only once both have a value and no message can settle
-    /// it any more.
+    /// a disagreement between two counts, once both have a value. Unless the judge has words for it
+    /// already, that waits until no message can settle it any more.
     fn find_disagreement(&self, world: &World) -> Option<Blame> {
-        if !world.flying.is_empty() {
-            return None;
-        }
-
         let rules = self.play.rules();
-        for (claim, ..) in self.play.displayed_judge_claims() {
-            if condition_holds_in_world(rules, &claim.condition, world) != Ok(false) {
+        for (claim, _, no) in self.play.displayed_judge_claims() {
+            let is_early = no.is_empty() && !world.flying.is_empty();
+            if is_early || condition_holds_in_world(rules, &claim.condition, world) != Ok(false) {
                 continue;
             }
             let reads = verdict::deciding_reads(rules, claim, world);
