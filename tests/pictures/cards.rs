@@ -34,21 +34,20 @@ fn the_last_paxos_slides_keep_their_size_and_no_wire_touches_a_card() {
     let bank = read_clean_content("bank", &bank_deck());
     let paxos = shared_content("paxos");
     for (deck, name, size) in [
-        (&bank, "large", 22),
-        (&bank, "automatic", 22),
-        (paxos, "large", 17),
-        (paxos, "automatic", 17),
+        (&bank, "large", 21),
+        (&bank, "automatic", 21),
+        (paxos, "large", 16),
+        (paxos, "automatic", 16),
     ] {
         let mut scenes = deck.scenes.iter();
         let scene = scenes
             .find(|scene| scene.parsed.name == name)
             .expect("it exists");
-        let arrangement = Storyboard::alone(scene, &Default::default()).layout(WIDE);
-        assert_eq!(
-            (arrangement.font().value_size, arrangement.size()),
-            (size, WIDE.size())
-        );
+        let looks = Default::default();
+        let storyboard = Storyboard::alone(scene, &looks);
+        assert_eq!(storyboard.value_font_size_px(), size, "{name}");
 
+        let arrangement = storyboard.layout(WIDE);
         for piece in arrangement
             .connections()
             .iter()
@@ -95,7 +94,7 @@ fn neighbours_hold_still_unless_that_costs_two_sizes() {
             .font()
             .value_size
     });
-    assert!(matches!(sizes, [33, 33, ..=22]), "{sizes:?}");
+    assert!(matches!(sizes, [30, 30, ..=21]), "{sizes:?}");
 }
 
 #[test]
@@ -264,4 +263,57 @@ fn slides_that_present_one_role_each_are_centred_and_have_names_beside_values() 
     }
     places.dedup();
     assert_eq!(places.len(), 1, "the shapes hold still");
+}
+
+#[test]
+fn a_shape_is_in_the_middle_of_its_card_and_a_tag_is_clear_of_the_border() {
+    for registers in ["", "a = 1", "a = 1, b = 2", "a = 1, b = 2, c = 3"] {
+        for n_cooks in [1, 3] {
+            let scenes = parse_scenes(&format!(
+                "[scene.a]\ncast = {{ guest = 1, cook = {n_cooks} }}\ndead = [\"cook 1\"]\n\
+                 registers.cook = {{ {registers} }}\n"
+            ));
+            for viewport in [WIDE, TALL] {
+                let layout = arrange_neighbours(&scenes, viewport).remove(0);
+                for card in layout.cards() {
+                    assert!(card.has_border, "{card:?}");
+                    assert!(card.badge.x == 0 || card.badge.y == 0, "{card:?}");
+                }
+
+                let cook = &layout.cards()[1];
+                let from_border = (cook.badge.y + cook.tag_offset.y).abs() - cook.height / 2;
+                let half_tag = layout.font().value_size * 2 / 5;
+                assert!(from_border.abs() > half_tag, "{cook:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn peers_that_are_alone_and_have_no_values_need_no_cards() {
+    let scenes = parse_scenes("[scene.a]\ncast = { cook = 5 }\nchannels = [\"cook cook\"]\n");
+    assert!(!arrange_neighbours(&scenes, WIDE)[0].cards()[0].has_border);
+}
+
+#[test]
+fn spare_room_goes_to_the_shapes_but_not_to_the_font() {
+    let scenes = parse_scenes(
+        "[scene.a]\ncast = { guest = 1, cook = 3 }\nregisters.cook = { dish = \"soup\" }\n",
+    );
+    let [low, high] = [280, 456].map(|height| {
+        let layout = arrange_neighbours(&scenes, Viewport { height, ..WIDE }).remove(0);
+        (layout.font().value_size, layout.cards()[1].radius)
+    });
+    assert!(low.0 == high.0 && low.1 < high.1, "{low:?}, {high:?}");
+}
+
+#[test]
+fn cards_are_in_the_middle_although_a_note_needs_one_margin() {
+    let scenes = parse_scenes(
+        "[scene.a]\ncast = { guest = 1, cook = 3 }\nregisters.cook = { dish = \"soup\" }\n\
+         callouts = { cook = \"all of them disagree\" }\n",
+    );
+    let layout = arrange_neighbours(&scenes, WIDE).remove(0);
+    let all = layout.actor_rects().reduce(|all, area| all.union(area));
+    assert!(all.is_some_and(|all| all.x.abs() <= 2), "{all:?}");
 }

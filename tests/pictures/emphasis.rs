@@ -181,9 +181,9 @@ fn the_label_of_an_outline_is_not_beside_an_outsider() {
 }
 
 #[test]
-fn changed_rows_are_raised_and_keep_their_old_values() {
+fn changed_actors_are_outlined_and_keep_their_old_values() {
     let frame = last_frame("");
-    assert_eq!(frame.matches("class=\"lift\"").count(), 3, "{frame}");
+    assert_eq!(frame.matches("class=\"highlight\"").count(), 3, "{frame}");
     let (_, replaced) = frame.split_once("class=\"replaced\"").expect("it has them");
     assert_eq!(replaced.matches("was v1").count(), 2, "{replaced}");
 }

@@ -88,11 +88,7 @@ fn list_outline_faults(occupied: &Occupied, layout: &Layout) -> Vec<String> {
             if touches_ring {
                 faults.push(format!("a ring touches “{text}”: {ring:?}, {area:?}"));
             }
-            // The tag of a card has a background, which interrupts the border.
-            let card = layout.card(actor);
-            let is_tag = card.has_border && area.centre() == ring.centre() + card.tag_offset;
-            if has_border && !is_tag && border.overlaps(*area, 1) && !border.contains(area.grown(1))
-            {
+            if has_border && border.overlaps(*area, 1) && !border.contains(area.grown(1)) {
                 faults.push(format!("a border touches “{text}”: {border:?}, {area:?}"));
             }
         }

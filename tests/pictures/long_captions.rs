@@ -9,6 +9,10 @@ const SCENES: &str = r#"
 [scene.small]
 cast = { client = 1, server = 1 }
 
+[scene.group]
+cast = { client = 1, acceptor = 3 }
+registers = { acceptor = ["highest 0", "vote none"] }
+
 [scene.crowded]
 cast = { client = 1, proposer = 3, acceptor = 3, learner = 3 }
 registers = { proposer = ["request none", "serial 1", "prepared 0", "votes 0"], acceptor = ["highest 0", "vote none"] }
@@ -53,12 +57,12 @@ fn one_long_caption_leaves_the_short_ones_as_they_are() {
 }
 
 #[test]
-fn a_crowded_role_becomes_a_table_only_above_a_long_caption() {
-    let has_headings = |n_sentences| {
-        let html = page_html(&build(&[("crowded", n_sentences)]), "1.html");
+fn only_a_crowded_role_becomes_a_table_above_a_long_caption() {
+    let has_headings = |scene| {
+        let html = page_html(&build(&[(scene, 12)]), "1.html");
         let (_, headings) = html.split_once("class=\"headers\"").unwrap_or_default();
         let first = headings.split("</text>").next().unwrap_or_default();
         first.contains("transform") && !first.contains("display=\"none\"")
     };
-    assert_eq!([1, 12].map(has_headings), [false, true]);
+    assert_eq!(["group", "crowded"].map(has_headings), [false, true]);
 }

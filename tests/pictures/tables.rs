@@ -1,12 +1,13 @@
 //! Tests the rows into which a low picture puts its crowded roles, and the arrows between them.
 
+use crate::course::lessons::shared_content;
 use crate::pictures::colours::make_deck;
 use std::sync::Arc;
 use synod::draw::frame::Frame;
 use synod::draw::frame::occupied::Occupied;
 use synod::draw::geometry::Rect;
 use synod::draw::layout::Layout;
-use synod::draw::layout::viewport::{Viewport, WIDE};
+use synod::draw::layout::viewport::{TALL, Viewport, WIDE};
 use synod::draw::parts::drawing::Drawing;
 use synod::draw::storyboard::Storyboard;
 use synod::site::content::load_for_export;
@@ -96,4 +97,52 @@ fn the_label_of_a_refusal_covers_no_other_arrow() {
     let label = find_text(&occupied, "refuse");
     let arrows = occupied.lines.iter().filter(|line| !line.is_faint);
     assert!(arrows.filter(|arrow| arrow.crosses(label)).count() <= 1);
+}
+
+/// Lays out the last two slides of Paxos. Each comes with the cards of its four lanes.
+fn arrange_large_clusters(viewport: Viewport) -> [(Arc<Layout>, Vec<Vec<Rect>>); 2] {
+    let paxos = shared_content("paxos");
+    ["large", "automatic"].map(|name| {
+        let mut scenes = paxos.scenes.iter();
+        let scene = scenes.find(|scene| scene.parsed.name == name);
+        let layout = Storyboard::alone(scene.expect("it exists"), &paxos.looks).layout(viewport);
+        let actors = Vec::from_iter(layout.actors());
+        let lanes = actors.chunk_by(|one, next| one.role == next.role);
+        let cards = lanes.map(|lane| lane.iter().map(|it| layout.actor_rect(*it)).collect());
+        let cards = cards.collect();
+        (layout, cards)
+    })
+}
+
+#[test]
+fn a_large_cluster_is_a_table_at_any_height_and_most_room_is_where_most_wires_cross() {
+    for height in [240, 340, 456] {
+        for (layout, lanes) in arrange_large_clusters(Viewport { height, ..WIDE }) {
+            let headers = Vec::from_iter(layout.shapes().headers());
+            assert!(headers.len() >= 7, "{height}: {headers:?}");
+            for [one, next] in headers.array_windows() {
+                assert!(one.gap_to(*next) >= 12, "{one:?}, {next:?}");
+            }
+            for (card, lane) in layout.cards().iter().zip(&lanes).skip(1) {
+                for slot in &card.slots {
+                    let x = lane[0].x + slot.value.x;
+                    assert!(headers.iter().any(|header| header.x == x), "{x}");
+                }
+            }
+
+            let [before, busy, after] = [0, 1, 2].map(|it| lanes[it][0].gap_to(lanes[it + 1][0]));
+            assert!(busy > before.max(after), "{before}, {busy}, {after}");
+        }
+    }
+}
+
+#[test]
+fn a_large_cluster_fits_on_a_phone_with_its_cards_in_columns() {
+    for (layout, lanes) in arrange_large_clusters(TALL) {
+        let size = layout.size();
+        assert!(size.width == TALL.width && size.height <= 440, "{size:?}");
+        let columns = |lane: &[Rect]| Vec::from_iter(lane.iter().map(|it| (it.x, it.width)));
+        assert_eq!(columns(&lanes[1]), columns(&lanes[2]));
+        assert_eq!(columns(&lanes[1]), columns(&lanes[3]));
+    }
 }

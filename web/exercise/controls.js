@@ -43,11 +43,9 @@ function middleOf(element) {
   return x + width / 2;
 }
 
-/** The panel behind an actor, in each arrangement that has one. @param {Element} actor */
-function rowsOf(actor) {
-  const nth = findAll("main > figure > .stage [data-actor]:not(.offstage)").indexOf(actor);
-  return findAll("main > figure > .stage .lifts").flatMap(({ children }) => children[nth] ?? []);
-}
+/** The card of an actor, or its row of a grid in each layout. @param {SVGElement} actor */
+const rowsOf = (actor) => findAll(".boxed", actor)
+  .concat(findAll(`main > figure > .stage [data-row="${actor.dataset.actor}"]`));
 
 /** @type {(variant: Variant, answers: Answers, overlay: Overlay) => Controls} */
 function makeOptions({ parts }, answers, overlay) {
@@ -64,7 +62,6 @@ function makeOptions({ parts }, answers, overlay) {
       button.onfocus = button.onblur = ({ type }) =>
         sign.classList.toggle("focused", type === "focus");
       button.dataset.pinned = "";
-      for (const row of rowsOf(actor)) row.classList.add("option");
       overlay.pin(sign, () => {
         // Where the style sheet hides the buttons, there is room beside the actor's row.
         const row = button.getBoundingClientRect().width <= 1 &&
@@ -87,7 +84,7 @@ function makeOptions({ parts }, answers, overlay) {
       sign.dataset.mark = button.dataset.mark || (isPicked ? "picked" : "");
       if (!actor) return;
       actor.dataset.option = sign.dataset.mark;
-      actor.classList.toggle("look", isFocused);
+      actor.classList.toggle("leads", isFocused);
     };
     return { button, update };
   });

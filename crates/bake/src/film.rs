@@ -199,7 +199,7 @@ pub struct ViewSigns {
     pub notices: usize,
 }
 
-/// The actors that stand out. `web/slide/draw/emphasis.js` lifts them, and fades the rest.
+/// The actors that stand out. `web/slide/draw/emphasis.js` outlines them, and fades the rest.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, TS)]
 pub struct Focus {
     /// Those that the sentence points out.
@@ -208,6 +208,10 @@ pub struct Focus {
     pub changed: Vec<u8>,
     /// The others that take part.
     pub others: Vec<u8>,
+    /// The values that the sentence names: an actor, and a position on its card.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<_>", optional)]
+    pub named: Vec<(u8, usize)>,
 }
 
 /// How many members of a set an actor has collected.

@@ -224,6 +224,7 @@ struct ActorAppearance {
     is_isolated: bool,
     fill: Option<Fill>,
     registers: Vec<DisplayRegister>,
+    marked: Vec<usize>,
 }
 
 impl<'a> FramePainter<'a> {
@@ -241,7 +242,7 @@ impl<'a> FramePainter<'a> {
             world = world.add(contents);
         }
         for actor in picture.cast().actors() {
-            world = world.add(self.draw_actor_cached(actor));
+            world = world.add(self.draw_actor_cached(actor, moment.list_marked(actor)));
         }
 
         // Names go on top because the ring around an isolated actor would cross that of its role.
@@ -265,14 +266,7 @@ impl<'a> FramePainter<'a> {
             world = world.add(panels);
         }
         if layout.has_shapes() {
-            for actor in moment
-                .subjects
-                .iter()
-                .copied()
-                .chain(picture.highlighted_actors())
-            {
-                world = world.add(self.drawing.draw_highlight(actor));
-            }
+            world = world.add(self.drawing.draw_highlights(moment));
         }
 
         let is_step = !moment.flights.is_empty() || !moment.subjects.is_empty();
@@ -285,7 +279,7 @@ impl<'a> FramePainter<'a> {
     }
 
     /// Draws an actor at its position, or reuses its markup if it has not changed.
-    fn draw_actor_cached(&mut self, actor: Actor) -> Blob {
+    fn draw_actor_cached(&mut self, actor: Actor, marked: Vec<usize>) -> Blob {
         let picture = self.drawing.picture();
         let appearance = ActorAppearance {
             has_bubble: picture.bubble(actor).is_some(),
@@ -294,6 +288,7 @@ impl<'a> FramePainter<'a> {
             is_isolated: picture.is_isolated(actor),
             fill: picture.palette().fill_of_actor(picture, actor),
             registers: picture.registers(actor).to_vec(),
+            marked,
         };
         if let Some((cached_appearance, figure)) = self.figures.get(&actor)
             && *cached_appearance == appearance
@@ -301,7 +296,9 @@ impl<'a> FramePainter<'a> {
             return figure.clone();
         }
 
-        let figure = self.drawing.draw_actor(actor);
+        let figure = self
+            .drawing
+            .draw_actor_with_marks(actor, &appearance.marked);
         let figure = Blob::new(markup::serialize_svg_with_fallbacks(
             &figure,
             self.drawing.looks(),

@@ -33,8 +33,11 @@ const plain = (element) => (element?.textContent || "").trim();
 const TOUCH_RADIUS = 22;
 /** The radius of its visible part, which is small enough to stay off borders and labels. */
 const BUTTON_RADIUS = 9.5;
-/** How far that button stays from the middle of a shape, upwards and to the left. */
-const NAME_CLEARANCE = 15;
+/** Where it is on a shape, in parts of the shape's size, upwards and to the left. */
+const BUTTON_OFFSET = -0.38;
+/** On a shape below this size it shrinks, down to a part of its own size. */
+const FULL_BUTTON_SHAPE_MIN = 46;
+const BUTTON_SCALE_MIN = 0.72;
 const POWER_SYMBOL = "M0-5.5v5M-3.3-3.2a4.8 4.8 0 1 0 6.6 0";
 
 /** The figure of an actor. */
@@ -63,8 +66,6 @@ export class Figure {
   hasFreshValue = false;
   /** The state that its tag names. @type {string | undefined} */
   #tagged;
-  /** The colour behind each value. @type {Map<Element, string | undefined>} */
-  #chipFills = new Map();
   /** @type {import("./clickable.js").About} */
   #about;
   #scene;
@@ -122,11 +123,6 @@ export class Figure {
     this.element.classList.toggle("optional", isOptional);
   }
 
-  /** Whether a value has a colour behind it. @param {Element} label */
-  isColoured(label) {
-    return !!this.#chipFills.get(label);
-  }
-
   /**
    * Moves its button to the upper left of a shape or a service, or the lower right of a plain card.
    * @type {(slots: ActorSlots, isShape: boolean) => void}
@@ -144,12 +140,11 @@ export class Figure {
     const [dx, dy] = [offset * padded(width), offset * padded(height)];
     move(this.button, x + dx, y + dy);
 
-    // On a small shape, it moves out as far as it must to leave the name readable.
-    const inset = isShape ? Math.min(height / 12, -offset * height - NAME_CLEARANCE) : 0;
+    // The visible part stays on the rim of a shape, clear of its name and of the card's border.
+    const rim = isShape ? BUTTON_OFFSET : offset;
+    const scale = Math.max(BUTTON_SCALE_MIN, Math.min(1, height / FULL_BUTTON_SHAPE_MIN));
     const [, ...visible] = this.button.children;
-    for (const part of visible) {
-      move(part, offset * width + inset - dx, offset * height + inset - dy);
-    }
+    for (const part of visible) move(part, rim * width - dx, rim * height - dy, scale);
   }
 
   /**
@@ -237,8 +232,7 @@ export class Figure {
       }
       if (label.querySelector(".chip")) {
         const isSource = register === palette.sourceOf(me);
-        this.#chipFills.set(label, isSource ? fill : palette.fillOfRegister(me, register, words));
-        setData(label, "fill", this.#chipFills.get(label));
+        setData(label, "fill", isSource ? fill : palette.fillOfRegister(me, register, words));
       }
       this.members.set(label, membersOf(holds));
       label.dataset.value = raw(holds);

@@ -78,7 +78,7 @@ export function oldValuesOf(layer, figures) {
 
       const parts = findAll("text, .shape, [data-fill] > .chip", figure.element);
       const inCard = parts.map((part) => measure(part, layer));
-      const value = measure(find(figure.isColoured(label) ? ".chip" : "text", label), layer);
+      const value = measure(find(".chip", label), layer);
       const outside = labels.concat(actors.map(({ area }) => area));
       /** @type {(room: Rect, taken: Rect[]) => (place: Rect) => boolean} */
       const isFreeIn = (room, taken) => (place) =>

@@ -367,8 +367,10 @@ export class Stage {
     } else {
       // In the reader's own run, values change all the time, so their rows would flicker.
       const changed = this.#figures.flatMap((it, id) => (beat && it.hasFreshValue ? id : []));
+      const named = this.#data.named[this.#numberOf(beat) - 1];
+      const look = (beat ?? view).look ?? [];
       // An ending is about the whole run, so its last messages involve nobody.
-      const focus = { look: (beat ?? view).look ?? [], changed, others: view.look ? [] : others };
+      const focus = { look, changed, others: view.look ? [] : others, named };
       emphasize(this.#svg, this.#elements(), focus, beat && subject?.me.id);
     }
 

@@ -54,21 +54,26 @@ export function animateFill(figure, old, isByEvent) {
 }
 
 /**
- * Compresses texts that are too wide for their cards. All texts are written before any is measured,
- * because measuring after a change forces a new layout of the page.
+ * Compresses texts that are too wide for their cards, and tells each chip the length of its text.
+ * All texts are written before any is measured, because measuring after a change forces a new
+ * layout of the page.
  * @param {Element[]} labels
  */
 export function fit(labels) {
   const texts = labels.flatMap((label) =>
     findAll(":scope > :is(text:only-child, .chip + text)", label));
-  for (const text of texts) text.removeAttribute("textLength");
+  for (const text of texts) {
+    text.removeAttribute("textLength");
+    text.previousElementSibling?.removeAttribute("style");
+  }
+  const lengths = texts.map((text) => text.getComputedTextLength());
 
   // Each text may become as wide as its chip, or the part of its card beside or below its name.
-  const rooms = texts.map((text) => {
+  const rooms = texts.map((text, nth) => {
     const chip = text.previousElementSibling;
     if (chip) {
       const room = chip.getBBox().width * 0.94;
-      return text.getComputedTextLength() > room && room;
+      return lengths[nth] > room && room;
     }
 
     const label = text.parentNode;
@@ -79,11 +84,11 @@ export function fit(labels) {
     const { left, right, top, bottom } = boxOf(text);
     const isBeside = (top + bottom) / 2 < name.bottom;
     const from = isBeside ? name.right + 4 : card.left + 4;
-    const long = text.getComputedTextLength();
-    return left < from && from < right && (long * (right - from)) / (right - left);
+    return left < from && from < right && (lengths[nth] * (right - from)) / (right - left);
   });
 
   texts.forEach((text, nth) => {
+    text.previousElementSibling?.style.setProperty("--length", `${rooms[nth] || lengths[nth]}px`);
     if (!rooms[nth]) return;
     text.setAttribute("textLength", `${rooms[nth]}`);
     text.setAttribute("lengthAdjust", "spacingAndGlyphs");

@@ -1,5 +1,6 @@
 /** What both players do to the picture as a whole. */
 import { find } from "../../shared/make.js";
+import { updateOutlines } from "./emphasis.js";
 
 /** The classes of a picture that contains something; `templates/style/shapes.css` says why. */
 const CONTENT_CLASSES = {
@@ -17,6 +18,7 @@ export function classify(svg) {
   for (const [name, selector] of Object.entries(CONTENT_CLASSES)) {
     svg.classList.toggle(name, !!find(selector, svg));
   }
+  updateOutlines(svg);
 }
 
 /**

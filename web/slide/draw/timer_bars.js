@@ -1,5 +1,5 @@
 /**
- * Draws timers, which run down: a thin bar in a card, or an arc around a bare shape.
+ * Draws timers, which run down: a thin bar in a card with values, or an arc around a shape.
  *
  * @typedef {Pick<import("../../shared/api.js").PlayerLayout, "actors" | "tagLetter">} Shown
  */
@@ -8,17 +8,17 @@ import { shape } from "./shape.js";
 
 /** The radius of a ring; that of a badge is 30. */
 const RADIUS = 35;
-/** The distance from a bar to the sides of its card, and to its lower border. */
-const BAR_INSET = { x: 12, y: 3.5 };
+/** The distance from a bar to the sides of its card, and to its upper border. A tag is below. */
+const BAR_INSET = { x: 16, y: 4 };
 
 /** Adds a timer to a figure. @param {Element} figure */
 function addTimer(figure) {
   const timer = shape("g", { class: "timer" });
-  const card = find(".boxed", figure);
+  const card = find(":scope > :is(.value, .full-name)", figure) && find(".boxed", figure);
   let track = shape("circle", { r: RADIUS, pathLength: 100 });
   if (card) {
-    const { x, y, width, height } = card.getBBox();
-    const d = `M${x + BAR_INSET.x} ${y + height - BAR_INSET.y}h${width - 2 * BAR_INSET.x}`;
+    const { x, y, width } = card.getBBox();
+    const d = `M${x + BAR_INSET.x} ${y + BAR_INSET.y}h${width - 2 * BAR_INSET.x}`;
     track = shape("path", { d, pathLength: 100 });
     card.after(timer);
   } else find(".badge", figure).prepend(timer);

@@ -25,7 +25,7 @@ export const hasManyLanes = () =>
  */
 function measureLanes() {
   const whole = boxOf(find("svg.stage"));
-  const panels = findAll(".stage :is(.area, .ground, .lift)")
+  const panels = findAll(".stage :is(.area, .ground)")
     .map(boxOf);
   return listRoles().map((role) => {
     const shapes = findAll(`main > figure > .stage [data-role="${role}"] .shape`)

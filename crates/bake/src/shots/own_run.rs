@@ -345,8 +345,8 @@ fn find_focus(play: &Play, moment: FilmedMoment<'_>, subject: usize) -> Focus {
 
     Focus {
         look: vec![event.outcome.actor.0],
-        changed: Vec::new(),
         others,
+        ..Focus::default()
     }
 }
 

@@ -215,6 +215,7 @@ impl Camera<'_> {
                 others: involved
                     .map(|actor| play.roster().position(*actor))
                     .collect(),
+                named: key_frame.list_named_slots(play),
                 ..view.focus
             },
             hidden: list_wires(self.picture, |one, other| {

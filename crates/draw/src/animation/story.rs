@@ -130,7 +130,7 @@ impl<'a> AnimatedStory<'a> {
             world = world.add(sequence_diagram);
         }
 
-        // A shape is highlighted by a panel behind it, and a card by a border on top of it.
+        // A shape is highlighted from behind, and a plain card by a border on top of it.
         let highlights = self.draw_highlights(keyframes);
         let (highlights_behind, highlights_on_top) = if layout.has_shapes() {
             (highlights, Group::new())
@@ -205,10 +205,8 @@ impl<'a> AnimatedStory<'a> {
         let mut group = Group::new();
         for (index, frame) in self.key_frames.iter().enumerate() {
             let interval = beat_interval_ms(self.play, index, keyframes.duration_ms);
-            for &actor in &frame.subjects {
-                let highlight = self.drawing().showing(&frame.picture).draw_highlight(actor);
-                group = group.add(keyframes.show_during(highlight, &interval));
-            }
+            let highlights = self.drawing().draw_highlights(frame.into());
+            group = group.add(keyframes.show_during(highlights, &interval));
         }
         group
     }

@@ -83,12 +83,7 @@ pub(super) fn visible_actors(picture: &Picture) -> impl Iterator<Item = Actor> {
 }
 
 /// Returns the area of the register with this index, if it stands beside a shape.
-pub(super) fn value_rect(
-    picture: &Picture,
-    layout: &Layout,
-    actor: Actor,
-    index: usize,
-) -> Option<Rect> {
+fn value_rect(picture: &Picture, layout: &Layout, actor: Actor, index: usize) -> Option<Rect> {
     measure_value(picture, layout, actor, index, BARE_VALUE_BOX)
 }
 
@@ -158,9 +153,9 @@ fn record_actor(picture: &Picture, layout: &Layout, actor: Actor, occupied: &mut
         occupied.add(layout.whole_rect(actor), ItemKind::Surface, &name);
     }
     if let Some(text) = state_tag::current_text(picture, actor) {
-        let size = state_tag::tag_size(Percent::bold_width(text), layout.font());
-        let place = centre + state_tag::tag_position(card);
-        occupied.add(text_rect(place, size), ItemKind::Text, text);
+        let tag = state_tag::tag_rect(card, Percent::bold_width(text), layout.font());
+        let area = text_rect(centre + tag.centre(), tag.size());
+        occupied.add(area, ItemKind::Text, text);
     }
     if shape_parts::has_crown(picture, actor) && !picture.is_dead(actor) {
         let offset = CROWN_OFFSET_PERCENT.of(card.radius);

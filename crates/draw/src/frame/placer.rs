@@ -181,7 +181,14 @@ impl<'a> Placer<'a> {
                 .look_of_actor(self.picture.cast(), *first);
             class = format!("{} {class}", look.class);
         }
-        Group::new().set("class", class)
+        let group = Group::new().set("class", class);
+        if !matches!(tone, NoteTone::Bad) {
+            return group;
+        }
+
+        // The player makes the outlines of these actors red.
+        let names = actors.iter().map(|it| self.picture.cast().actor_name(*it));
+        group.set("data-about", Vec::from_iter(names).join(", "))
     }
 
     /// Returns the bounding box of some actors with their values, if there are any.

@@ -1,7 +1,7 @@
 //! Shows each value that a sentence has replaced: before its successor, or else beside its card. It
 //! only repeats the picture before, so it is left out where there is no room.
 
-use crate::frame::actors::value_rect;
+use crate::frame::actors::padded_value_rect;
 use crate::frame::occupied::ItemKind;
 use crate::frame::placer::{Layer, Placer};
 use crate::geometry::{Rect, Side, Size, point, polyline, text_rect};
@@ -21,16 +21,11 @@ const TIE_WIDTH: i32 = 2;
 impl Placer<'_> {
     pub(super) fn place_replaced_values(&mut self) {
         for replaced in self.moment.replaced {
-            let Some(value) = value_rect(self.picture, self.layout, replaced.actor, replaced.index)
-            else {
+            let value =
+                padded_value_rect(self.picture, self.layout, replaced.actor, replaced.index);
+            let Some(value) = value.filter(|_| !replaced.text.is_empty()) else {
                 continue;
             };
-            if self.picture.shows_system() {
-                self.underline(replaced, value);
-            }
-            if replaced.text.is_empty() {
-                continue;
-            }
 
             let value = self.widen_to_frame(value);
             let drawn = self
@@ -40,34 +35,6 @@ impl Placer<'_> {
                 self.add(Layer::Replaced, group.set("class", "old"));
             }
         }
-    }
-
-    /// Marks a changed value of a service, unless a colour or a frame does.
-    fn underline(&mut self, &ReplacedValue { actor, index, .. }: &ReplacedValue, value: Rect) {
-        let fill = self
-            .picture
-            .palette()
-            .fill_of_register(self.picture, actor, index);
-        if fill.is_some() || self.widen_to_frame(value) != value {
-            return;
-        }
-        let line = Path::new().set("class", "underline").set(
-            "d",
-            format!(
-                "M{} {}h{}",
-                value.left(),
-                value.bottom() + TIE_WIDTH,
-                value.width
-            ),
-        );
-        let look = self
-            .drawing
-            .looks()
-            .look_of_actor(self.picture.cast(), actor);
-        self.add(
-            Layer::Replaced,
-            Group::new().set("class", look.class).add(line),
-        );
     }
 
     /// Extends the area of a value to the sides of its frame, if it has one.

@@ -190,10 +190,9 @@ fn reserve_for_actor(picture: &Picture, layout: &Layout, actor: Actor, occupied:
     let centre = layout.actor_centre(actor);
 
     let tag_width_percent = state_tag::reserved_width_percent(picture, actor.role);
-    let tag_size = state_tag::tag_size(tag_width_percent, layout.font());
-    if tag_size.width > 0 {
-        let place = centre + state_tag::tag_position(card);
-        occupied.add(text_rect(place, tag_size), ItemKind::Text, "");
+    let tag = state_tag::tag_rect(card, tag_width_percent, layout.font()).shifted(centre);
+    if tag.width > 0 {
+        occupied.add(text_rect(tag.centre(), tag.size()), ItemKind::Text, "");
     }
 
     for (slot, (_, register)) in card.slots.iter().zip(picture.visible_registers(actor)) {

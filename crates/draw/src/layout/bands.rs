@@ -1,7 +1,8 @@
 //! Places the roles one below the other: on a phone, and where a single role has a row to itself.
 //!
-//! Each role takes the first formation that is narrow enough. The bands are then stacked with the
-//! least gaps that they need, and the spare height goes to the diagram and to these gaps.
+//! Each role takes the first formation that is narrow enough. If that is a table for one of them,
+//! all share its columns. The bands are then stacked with the least gaps that they need, and the
+//! spare height goes to the diagram and to these gaps.
 
 use crate::geometry::{Rect, Size, point};
 use crate::layout::circle;
@@ -10,7 +11,7 @@ use crate::layout::index::{GapIndex, LaneIndex, PerLane};
 use crate::layout::needs::Needs;
 use crate::layout::note::{self, bracket_depth};
 use crate::layout::plan::{self, Block, Formation, Plan};
-use crate::layout::scale::{SMALL, Scale, TINY};
+use crate::layout::scale::{SMALL, Scale};
 use crate::number::{Percent, count_to_i32};
 
 // These lengths are in percent of the font size.
@@ -30,8 +31,8 @@ const PHONE_NOTES_ROOM: Percent = Percent(400);
 const HIDDEN_ROLE_ROOM: Percent = Percent(350);
 /// The height that it leaves in any case.
 const CIRCLE_MARGIN: Percent = Percent(120);
-/// The height for the reason of a refusal.
-const REASON_ROOM: Percent = Percent(240);
+/// The height for the reason of a refusal, which is a second line of its label.
+const REASON_ROOM: Percent = Percent(140);
 
 /// The share of the spare height for a gap with wires or brackets.
 const USED_GAP_WEIGHT: i32 = 3;
@@ -67,6 +68,9 @@ pub(super) fn place(needs: &Needs<'_>, scale: Scale, frame: Rect) -> Option<Plan
         .indices()
         .map(|index| bands.build(index))
         .collect::<Option<_>>()?;
+    if needs.is_tall && blocks.iter().any(|block| block.form == Form::TableColumn) {
+        blocks = bands.build_table().unwrap_or(blocks);
+    }
 
     let mut gaps: Vec<i32> = blocks
         .gaps()
@@ -81,6 +85,12 @@ pub(super) fn place(needs: &Needs<'_>, scale: Scale, frame: Rect) -> Option<Plan
         (spare / 2).min(diagram.max.height - diagram.min.height)
     });
     bands.widen_gaps(&mut gaps, &blocks, spare - diagram_growth);
+
+    // The notes below the last band are not always there, so the cards move to the middle.
+    if diagram.is_none() && !needs.is_tall {
+        let left_over = frame.height - cards_height - gaps.iter().sum::<i32>();
+        gaps[0] += (gaps[gaps.len() - 1] - gaps[0]).min(left_over).max(0);
+    }
     let content_height = cards_height + gaps.iter().sum::<i32>() + for_diagram + diagram_growth;
 
     // A phone has better uses for the height that is still left.
@@ -136,7 +146,7 @@ impl Bands<'_> {
         }
 
         for &form in self.list_row_forms(index) {
-            if let Some(row) = self.build_row(index, form) {
+            if let Some(row) = self.build_row(index, form, self.measure_headings(index, form)) {
                 return Some(row);
             }
         }
@@ -144,7 +154,7 @@ impl Bands<'_> {
         // Wires from other roles are hard to follow to a column, so smaller cards come first.
         let is_alone = needs.visible_lanes().len() == 1;
         let is_small = scale.font.value_size <= SMALL.font.value_size;
-        let may_be_column = scale.font == TINY.font || (is_alone && is_small);
+        let may_be_column = scale.is_tiny() || (is_alone && is_small);
         if !may_be_column {
             return None;
         }
@@ -168,18 +178,54 @@ impl Bands<'_> {
         }
     }
 
-    /// Puts the actors of a lane side by side, if they fit.
-    fn build_row(&self, index: LaneIndex, form: Form) -> Option<Block> {
+    /// Puts all lanes to the right of one column with their names and headings, if they fit there.
+    fn build_table(&self) -> Option<PerLane<Block>> {
+        let Bands { needs, scale, .. } = *self;
+        let indents = needs.visible_lanes().into_iter().map(|index| {
+            let lane = &needs.lanes[index];
+            let for_name = lane.name_size(scale.font).width + scale.card_gap;
+            let is_group = lane.n_actors >= TABLE_COLUMNS_MIN;
+            for_name.max(i32::from(is_group) * self.measure_headings(index, Form::TableColumn))
+        });
+        let indent = indents.max()?;
+
+        let blocks = needs.lanes.indices().map(|index| {
+            if !needs.is_visible(index) {
+                return self.build(index);
+            }
+            let forms = [
+                Form::TableColumn,
+                Form::Wide,
+                Form::Compact,
+                Form::Stacked,
+                Form::Upright,
+            ];
+            forms
+                .into_iter()
+                .find_map(|form| self.build_row(index, form, indent))
+        });
+        blocks.collect()
+    }
+
+    /// Returns the width of the headings that stand to the left of the first actor of a table.
+    fn measure_headings(&self, index: LaneIndex, form: Form) -> i32 {
+        let lane = &self.needs.lanes[index];
+        let cell = lane.cell(form, self.scale);
+        let headings = lane
+            .figures(form, self.scale)
+            .flat_map(|figure| figure.headings);
+        cell.left() - headings.fold(cell, Rect::union).left()
+    }
+
+    /// Puts the actors of a lane side by side, if they fit to the right of `indent`.
+    fn build_row(&self, index: LaneIndex, form: Form, indent: i32) -> Option<Block> {
         let Bands { needs, scale, room } = *self;
         let lane = &needs.lanes[index];
         if form == Form::TableColumn && lane.n_actors < TABLE_COLUMNS_MIN {
             return None;
         }
 
-        // The headings of a table stand to the left of its first actor.
-        let cell = lane.cell(form, scale);
-        let headings = lane.figures(form, scale).flat_map(|figure| figure.headings);
-        let indent = cell.left() - headings.fold(cell, Rect::union).left();
+        let mut cell = lane.cell(form, scale);
         let width = room.width - indent;
 
         // Two peers send straight across the gap between them, if a label has room there.
@@ -212,7 +258,17 @@ impl Bands<'_> {
         let pitch_max = (width - cell.width) / (lane.n_actors - 1).max(1);
         let pitch = preferred_pitch.min(pitch_max);
 
-        let mut block = Block::line(Formation::Row, form, cell, lane.n_actors, pitch);
+        // The cards of a table fill its columns.
+        let mut card_size = Size::ZERO;
+        if needs.is_tall && form == Form::TableColumn {
+            cell.width = pitch - gap;
+            card_size.width = cell.width;
+        }
+
+        let mut block = Block {
+            card_size,
+            ..Block::line(Formation::Row, form, cell, lane.n_actors, pitch)
+        };
         block.shift(point((indent - trunk_room) / 2, 0));
         if needs.has_peers(index) && !is_straight {
             let label = needs.peer_label_size(index, scale.font, 1);
@@ -285,6 +341,14 @@ impl Bands<'_> {
             };
         }
 
+        // The tags of a table are rare, and share the gap with whatever else is there.
+        if needs.is_visible(below)
+            && blocks[below].form == Form::TableColumn
+            && needs.lanes[below].has_tags()
+        {
+            gap = gap.max(font.heading_height() + scale.card_gap);
+        }
+
         if needs.is_circle() {
             let halos = needs.lanes.iter().map(|lane| lane.halo_width + note::GAP);
             gap = halos.fold(gap, i32::max);
@@ -300,20 +364,23 @@ impl Bands<'_> {
         }
     }
 
-    /// Returns the room that a visible band needs for its name, headings, tags and arcs.
+    /// Returns the room that a visible band needs for its name, headings and arcs.
     fn room_above(&self, index: LaneIndex, block: &Block) -> i32 {
         let font = self.scale.font;
         if block.form == Form::TableRow {
             return font.heading_height();
         }
 
-        // Even a band without a name keeps a margin.
-        let name = self.needs.lanes[index].name_size(font);
-        let for_texts = name.height.max(font.tag_font_size() / 2);
+        let lane = &self.needs.lanes[index];
+        let name = lane.name_size(font);
+        let room_beside = block.bounds().left() + self.room.width / 2;
+        let is_name_beside =
+            block.formation == Formation::Row && name.width + self.scale.card_gap <= room_beside;
+        let for_name = i32::from(!is_name_beside) * name.height + self.scale.name_gap();
         if block.formation == Formation::Row {
-            for_texts.max(block.arc_room)
+            for_name.max(block.arc_room)
         } else {
-            for_texts
+            for_name
         }
     }
 

@@ -14,7 +14,9 @@ pub(crate) const OVERFLOW_MARKER_WIDTH: Percent = Percent(190);
 
 /// The distance between an actor and the ring around it.
 pub(crate) const RING_GAP: i32 = 5;
-/// The diameter of the ring around a shape, in percent of the shape's radius.
+/// The part of a badge's radius that its shape fills.
+pub(crate) const SHAPE_RADIUS_PERCENT: Percent = Percent(90);
+/// The diameter of the ring around a shape, in percent of the badge's radius.
 const RING_DIAMETER_PERCENT: Percent = Percent(222);
 /// The distance from the card of a service to its ring.
 const NAMED_RING_GAP: i32 = 4;
@@ -66,7 +68,7 @@ impl FontMetrics {
         }
     }
 
-    /// Returns the font size of names: 26, 22, 19 and 15 at the four sizes of a slide. It shrinks
+    /// Returns the font size of names: 24, 21, 18 and 15 at the four sizes of a slide. It shrinks
     /// more slowly than that of values. `stage.css` has the same formula.
     #[inline]
     pub(crate) fn label_font_size(self) -> i32 {
@@ -125,7 +127,9 @@ pub struct ActorCard {
     pub slots: Vec<RegisterSlot>,
     /// The offset from the badge to the tags that name its state.
     pub tag_offset: Point,
-    /// Whether it is a shape with a border around it and its values.
+    /// Whether tags begin there, like the names above them, instead of being centred.
+    pub is_tag_left_aligned: bool,
+    /// Whether it has a border and a tint. Rows of a grid, and some shapes without values, do not.
     pub has_border: bool,
     /// Whether the actor is a shape in the colour of its value, unlike with `picture = "cards"`.
     pub is_shape: bool,
@@ -238,6 +242,7 @@ pub(crate) fn badge_only_card(radius: i32) -> ActorCard {
         name: None,
         slots: Vec::new(),
         tag_offset: point(0, 0),
+        is_tag_left_aligned: false,
         has_border: false,
         is_shape: false,
     }

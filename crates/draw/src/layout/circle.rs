@@ -37,11 +37,14 @@ const TALL_HEIGHT_PREFERRED: Percent = Percent(120);
 /// The greatest height there, at which the page may scroll.
 const TALL_HEIGHT_MAX: Percent = Percent(200);
 /// The width that is tried first in a wide picture.
-const WIDE_WIDTH_PREFERRED: Percent = Percent(200);
+const WIDE_WIDTH_PREFERRED: Percent = Percent(220);
 /// The greatest width there.
-const WIDE_WIDTH_MAX: Percent = Percent(250);
+const WIDE_WIDTH_MAX: Percent = Percent(270);
 /// The greatest height there.
 const WIDE_HEIGHT_MAX: Percent = Percent(125);
+
+/// The most of its room that a wide ellipse takes unless it has to, in percent.
+const WIDE_SHARE_PREFERRED: Percent = Percent(86);
 
 /// Returns the circle of a lane, centred on the origin. It fills the height of `room`, or its width
 /// on a phone, and grows in the other direction as far as it has to.
@@ -83,6 +86,7 @@ pub(super) fn place(
                 form,
                 anchors: anchors.collect(),
                 cell,
+                card_size: Size::ZERO,
                 arc_side: Side::Left,
                 arc_room: 0,
                 note_side: Side::Right,
@@ -116,10 +120,12 @@ fn list_tall_radii(largest: Size, scale: Scale) -> Vec<Size> {
 fn list_wide_radii(largest: Size, cell: Rect) -> Vec<Size> {
     let height = largest.height.max(0);
     // The wider the cells are, the flatter the ellipse may be.
-    let preferred_width = WIDE_WIDTH_PREFERRED.of(height) + cell.width / 4;
+    let preferred_width = WIDE_WIDTH_PREFERRED.of(height) + cell.width * 2 / 5;
     let width_max = WIDE_WIDTH_MAX.of(height) + cell.width / 2;
     let last_width = width_max.min(largest.width);
-    let first_width = preferred_width.min(last_width);
+    let first_width = preferred_width
+        .min(WIDE_SHARE_PREFERRED.of(largest.width))
+        .min(last_width);
 
     (first_width..=last_width)
         .step_by(STEP)

@@ -6,6 +6,7 @@ use crate::layout::value_size::{is_short_number, value_width_percent};
 use crate::layout::{card, card_name, state_tag};
 use crate::number::Percent;
 use scene::cast::{RoleIndex, is_plain_name};
+use scene::diagram::DiagramKind;
 use scene::picture::describe;
 use scene::{DisplayRegister, Picture, ValueForm, View};
 
@@ -25,12 +26,15 @@ pub(crate) struct RoleContents {
     pub is_uniform: bool,
     /// The width of the widest tag that names a state; 0 for none.
     pub tag_width: Percent,
-    /// Whether a tally may take the place of the tag.
-    pub has_tally: bool,
+    /// Whether all their tags are about faults, and so are rarely seen.
+    pub has_only_fault_tags: bool,
     /// The width of the widest speech bubble.
     pub bubble_width: Percent,
     /// Whether their rows continue in a grid, whose panels take the place of cards.
     pub is_continued: bool,
+    /// Whether they have cards. Without values, those on a ring do not, and nor do peers that are
+    /// alone in their picture: these look like the nodes of a graph.
+    pub has_card: bool,
     /// What they show instead with `picture = "cards"`.
     pub classic: Option<CardContents>,
 }
@@ -75,15 +79,22 @@ impl RoleContents {
         let continued_role = picture
             .diagram()
             .and_then(|diagram| diagram.continued_role());
+        let is_continued = continued_role == Some(role);
+        let is_on_ring = picture
+            .diagram()
+            .is_some_and(|diagram| matches!(*diagram.kind, DiagramKind::Ring(_)));
+        let is_only_role = picture.options().hidden_roles.len() + 1 >= picture.cast().n_roles();
+        let stands_free = values.is_empty() && (is_on_ring || is_only_role);
         RoleContents {
+            has_card: !is_continued && !stands_free,
             name: picture.system().map(|_| card_name::measure(picture, role)),
             has_shape: picture.has_shape(role),
             values,
             is_uniform: can_share_headings(names_by_actor),
             tag_width: state_tag::reserved_width_percent(picture, role),
-            has_tally: state_tag::has_tally(picture, role),
+            has_only_fault_tags: state_tag::are_only_about_faults(picture, role),
             bubble_width,
-            is_continued: continued_role == Some(role),
+            is_continued,
             classic: (picture.view() == View::Cards).then(|| CardContents::measure(picture, role)),
         }
     }

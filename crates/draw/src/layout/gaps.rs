@@ -4,6 +4,7 @@
 //! which wires cross.
 
 use crate::geometry::{Rect, Side, point};
+use crate::layout::figure::Form;
 use crate::layout::index::{GapIndex, LaneIndex, LanePair, PerLane};
 use crate::layout::needs::{DiagramSize, Needs};
 use crate::layout::note::bracket_depth;
@@ -23,6 +24,8 @@ const SLANTED_ARROW_ROOM: Percent = Percent(ARROW_ROOM.0 / 4);
 /// The narrowest gap in which crossing wires can be followed, and a refusal has room for its
 /// reason.
 const BUSY_GAP: Percent = Percent(950);
+/// The narrowest other gap with wires between two tables.
+const TABLE_GAP: Percent = Percent(330);
 /// The room in which the messages of a hidden role come in.
 pub(super) const HIDDEN_GAP: Percent = Percent(220);
 /// The gap before a diagram.
@@ -33,16 +36,19 @@ const CONTINUED_DIAGRAM_GAP: Percent = Percent(30);
 const QUEUE_MARGIN: Percent = Percent(100);
 
 /// The widest gap, in percent of the picture's width.
-const GAP_MAX: Percent = Percent(44);
+const GAP_MAX: Percent = Percent(38);
 /// The least that lanes must leave free if messages pass between them, in the same unit.
-const MESSAGE_ROOM_MIN: Percent = Percent(25);
-/// With more lanes than this, the margins get none of the spare width.
+const MESSAGE_ROOM_MIN: Percent = Percent(22);
+/// What the gaps keep beyond their needs when the margins are made equal, in the same unit.
+const SPARE_ROOM_MIN: Percent = Percent(4);
+/// With more lanes than this, the margins get little of the spare width.
 const LANES_WITH_MARGINS_MAX: usize = 3;
 /// A share is counted in fractions of a unit, which keeps the rounding error small.
 const SHARES_PER_UNIT: i32 = 8;
 
 // The shares of the spare width.
-const MARGIN_WEIGHT: i32 = 1;
+const MARGIN_WEIGHT: i32 = 3;
+const NARROW_MARGIN_WEIGHT: i32 = 1;
 const EMPTY_WEIGHT: i32 = 3;
 const WIRES_WEIGHT: i32 = 4;
 const BUSY_WEIGHT: i32 = 10;
@@ -95,7 +101,10 @@ pub(super) fn spread(
     // one after the last lane, and then the diagram.
     let (message_lines, widths) = [1, 2].into_iter().find_map(|n_lines| {
         let spans = blocks.gaps().map(|gap| gaps.measure(gap, n_lines));
-        let spans: Vec<Span> = spans.chain(diagram_span).collect();
+        let mut spans: Vec<Span> = spans.chain(diagram_span).collect();
+        if diagram.is_none() {
+            gaps.balance_margins(&mut spans, room);
+        }
         Some((n_lines, divide(room, &spans)?))
     })?;
 
@@ -161,7 +170,8 @@ fn needs_room_for_messages(needs: &Needs<'_>) -> bool {
 fn measure_lanes(needs: &Needs<'_>, scale: Scale, blocks: &PerLane<Block>) -> PerLane<i32> {
     let widths = blocks.indices().map(|index| {
         let name = needs.lanes[index].name_size(scale.font);
-        let width = blocks[index].bounds().width.max(name.width);
+        let tag = needs.lanes[index].outer_tag_size(blocks[index].form, scale.font);
+        let width = blocks[index].bounds().width.max(name.width).max(tag.width);
         if needs.boxed_lanes() == Some(LanePair::new(index, index)) {
             return width.max(needs.box_spacing(scale).title.width);
         }
@@ -203,6 +213,19 @@ struct Gaps<'a> {
 }
 
 impl Gaps<'_> {
+    /// Gives each margin the room that the other one needs, as far as that squeezes no gap. The
+    /// cards then stand in the middle also while no note is shown.
+    fn balance_margins(&self, spans: &mut [Span], room: i32) {
+        let lanes = self.needs.visible_lanes();
+        let margins = [lanes[0].gap_before(), lanes[lanes.len() - 1].gap_after()];
+        let [left, right] = margins.map(GapIndex::position);
+        let needed = spans.iter().map(|span| span.min).sum::<i32>() + SPARE_ROOM_MIN.of(self.width);
+        let missing = spans[left].min - spans[right].min;
+
+        let narrower = if missing > 0 { right } else { left };
+        spans[narrower].min += missing.abs().min(room - needed).max(0);
+    }
+
     /// Returns how far to the right the lanes must move if the last one has bare shapes on most
     /// slides. The room for its cards is empty there, and would look like a wider margin.
     fn offset_to_centre_shapes(&self) -> i32 {
@@ -237,11 +260,16 @@ impl Gaps<'_> {
         if !needs.is_inner_gap(gap) {
             let is_margin = needs.is_visible(gap.lane_after())
                 || before.is_some_and(|index| needs.is_visible(index));
-            let has_share = is_margin && needs.visible_lanes().len() <= LANES_WITH_MARGINS_MAX;
+            let is_crowded = needs.visible_lanes().len() > LANES_WITH_MARGINS_MAX;
+            let weight = if is_crowded || needs.diagram.is_some() {
+                NARROW_MARGIN_WEIGHT
+            } else {
+                MARGIN_WEIGHT
+            };
             return Span {
                 min,
                 max: self.width,
-                weight: if has_share { MARGIN_WEIGHT } else { 0 },
+                weight: i32::from(is_margin && !self.are_tables()) * weight,
             };
         }
 
@@ -275,6 +303,10 @@ impl Gaps<'_> {
         }
     }
 
+    fn are_tables(&self) -> bool {
+        self.blocks.iter().any(|block| block.form == Form::DenseRow)
+    }
+
     /// Returns whether a gap has the most wires, and these cross or carry the reasons for refusals.
     fn is_busy(&self, gap: GapIndex) -> bool {
         let needs = self.needs;
@@ -297,6 +329,11 @@ impl Gaps<'_> {
         let is_secondary = !needs.is_inner_gap(gap) || needs.picture().is_exercise();
         if is_secondary && (n_lines > 1 || needs.is_circle()) {
             return scale.em(HIDDEN_GAP);
+        }
+
+        // Tables leave room for the labels of one gap. The others stand at the ends of their lanes.
+        if self.are_tables() && n_lines > 1 && !self.is_busy(gap) {
+            return scale.em(TABLE_GAP);
         }
 
         let label = needs.gap_label_size(gap, scale.font, n_lines);
@@ -346,11 +383,15 @@ impl Gaps<'_> {
         // Notes may always take two lines. Once labels have to wrap, they also get a smaller font.
         if n_label_lines == 1 {
             lane.notes_size(font, font.label_font_size(), 2).width
-        } else if lane.is_continued {
-            // The empty cells of a grid have room for words.
+        } else if lane.is_continued || self.are_tables() && lane.n_brackets == 0 {
+            // The empty cells of a grid have room for words, and so have the ends of a table.
             bracket_depth(lane.n_brackets, font)
         } else {
+            // Two brackets seldom overlap, and then share the room of their labels.
+            let extra_brackets =
+                bracket_depth(lane.n_brackets.max(1), font) - bracket_depth(1, font);
             lane.notes_size(font, font.tag_font_size(), 2).width
+                - i32::from(self.are_tables()) * extra_brackets
         }
     }
 

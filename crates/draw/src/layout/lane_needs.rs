@@ -8,6 +8,7 @@ use crate::layout::figure::{self, Figure, Form};
 use crate::layout::note;
 use crate::layout::note::bracket_depth;
 use crate::layout::scale::Scale;
+use crate::layout::state_tag;
 use crate::number::Percent;
 use scene::Picture;
 use scene::cast::RoleIndex;
@@ -125,6 +126,19 @@ impl<'a> Lane<'a> {
             cell.x = 0;
         }
         cell
+    }
+
+    /// Returns the size of the largest tag, if that stands below the cards, with a gap that keeps
+    /// it nearer to its own card than to the next.
+    pub fn outer_tag_size(&self, form: Form, font: FontMetrics) -> Size {
+        let with_card = self.contents.iter().filter(|contents| contents.has_card);
+        match with_card.map(|contents| contents.tag_width).max() {
+            Some(width) if form == Form::Bare && width > Percent::ZERO => {
+                let size = state_tag::tag_size(width, font);
+                Size::new(size.width, size.height + size.height / 2 + note::GAP)
+            }
+            _ => Size::ZERO,
+        }
     }
 
     /// Records the callouts about its actors. One that is about several of them needs a bracket.

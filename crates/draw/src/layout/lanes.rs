@@ -4,9 +4,9 @@
 //! messages between them. Cards also change their form when space is short, so no formula gives the
 //! best size. Instead, each viewport lists a few scales, and we try them in descending order.
 //!
-//! For example, a slide offers the font sizes 33, 27, 22 and 17. The four cards of the Paxos scene
-//! `prepare` and their messages do not fit at 33. At 27, the cards take 736 of the 1152 units of
-//! width, and the rest is enough for the labels, so the search ends there.
+//! For example, a slide offers the font sizes 30, 25, 21 and 17. The four cards of the Paxos scene
+//! `prepare` and their messages do not fit at 30. At 25, the cards leave enough of the width for
+//! the labels, so the search ends there. What room is left then goes to the shapes and the padding.
 //!
 //! The search never fails. If even the smallest scale is too large, it continues in an ever larger
 //! viewport, and the browser scales the result down.
@@ -16,11 +16,13 @@
 
 use crate::geometry::{ORIGIN, Rect, Size};
 use crate::layout::assemble::assemble;
+use crate::layout::columns::Grouping;
+use crate::layout::figure::Form;
 use crate::layout::needs::{DiagramRequest, Needs, RoleBoxSpacing};
-use crate::layout::plan::{MARGIN, Plan};
-use crate::layout::scale::{HUGE, Scale};
+use crate::layout::plan::{Block, MARGIN, Plan};
+use crate::layout::scale::{Growth, HUGE, LARGE, Scale};
 use crate::layout::system::planner::Spacing;
-use crate::layout::viewport::Viewport;
+use crate::layout::viewport::{Viewport, WIDE};
 use crate::layout::{Layout, bands, columns, system};
 use crate::number::Percent;
 use scene::Picture;
@@ -33,8 +35,19 @@ const GROUP_SIZE_MIN: i32 = 3;
 const CHECKBOX_ROOM: i32 = 52;
 /// The height to which its neighbours may stretch a picture, in percent.
 const SHARED_HEIGHT_MAX: Percent = Percent(110);
+/// The most steps by which cards grow in each way.
+const GROWTH_STEPS_MAX: usize = 4;
+/// The part of a picture's width and height that must still be enough after its cards have grown.
+/// The rest is for margins, and keeps arrows longer than their labels need.
+const GROWN_SHARE_MAX: Percent = Percent(93);
+/// The same for the width when shapes grow, which matter more than padding.
+const GROWN_SHAPES_SHARE_MAX: Percent = Percent(99);
+/// The part of its width that a diagram keeps when the cards beside it grow.
+const DIAGRAM_SHARE_MIN: Percent = Percent(95);
 /// The step by which a viewport grows until a picture fits, in percent.
-const VIEWPORT_GROWTH: Percent = Percent(4);
+const VIEWPORT_GROWTH: Percent = Percent(3);
+/// The most such steps that tables may take although cards would fit.
+const TABLE_ENLARGEMENTS_MAX: usize = 4;
 
 /// Arranges the actors of a picture, and leaves room for a diagram if there is one.
 ///
@@ -69,6 +82,7 @@ fn overflows(size: Size, limit: Size) -> bool {
 }
 
 /// The search for the largest scale at which some pictures fit.
+#[derive(Clone, Copy)]
 struct PlanSearch<'a> {
     needs: &'a Needs<'a>,
     /// Grows if the pictures do not fit at any scale.
@@ -76,6 +90,7 @@ struct PlanSearch<'a> {
     /// The scales to try first, in descending order.
     larger_scales: &'static [Scale],
     smallest_scale: Scale,
+    grouping: Grouping,
 }
 
 impl<'a> PlanSearch<'a> {
@@ -89,6 +104,7 @@ impl<'a> PlanSearch<'a> {
             viewport,
             larger_scales,
             smallest_scale,
+            grouping: Grouping::Cards,
         }
     }
 
@@ -99,25 +115,56 @@ impl<'a> PlanSearch<'a> {
             if scale == HUGE && self.is_crowded() {
                 continue;
             }
-            if let Some(plan) = self.try_scale(scale)
+            if let Some(plan) = self.try_groupings(scale)
                 && plan.size.height <= self.viewport.height
+                && !self.is_squeezed(&plan)
             {
-                return plan;
+                return self.grow_cards(plan);
+            }
+        }
+
+        // Long lists in small print no longer look like actors, so a table may be a little smaller.
+        if columns::suits_tables(self.needs) {
+            let mut tables = PlanSearch {
+                grouping: Grouping::Tables,
+                ..self
+            };
+            for _ in 0..=TABLE_ENLARGEMENTS_MAX {
+                if let Some(plan) = tables.try_scale(self.smallest_scale, tables.viewport.size()) {
+                    return tables.grow_cards(plan);
+                }
+                tables.enlarge_viewport();
             }
         }
 
         loop {
             // A phone scrolls, so any height will do there.
-            if let Some(plan) = self.try_scale(self.smallest_scale)
+            if let Some(plan) = self.try_groupings(self.smallest_scale)
                 && (self.viewport.is_tall || plan.size.height <= self.viewport.height)
             {
-                return plan;
+                return self.grow_cards(plan);
             }
-
-            // The viewport grows while the cards stay the same, so they fit eventually.
-            self.viewport.width += VIEWPORT_GROWTH.of(self.viewport.width);
-            self.viewport.height += VIEWPORT_GROWTH.of(self.viewport.height);
+            self.enlarge_viewport();
         }
+    }
+
+    /// Gives the viewport more units. The cards stay the same, so they fit eventually.
+    fn enlarge_viewport(&mut self) {
+        self.viewport.width += VIEWPORT_GROWTH.of(self.viewport.width);
+        self.viewport.height += VIEWPORT_GROWTH.of(self.viewport.height);
+    }
+
+    /// Tries cards, and then tables rather than a small font. Keeps the grouping that fits.
+    fn try_groupings(&mut self, scale: Scale) -> Option<Plan> {
+        let scale = self.for_contents(scale);
+        self.grouping = Grouping::Cards;
+        let plan = self.try_scale(scale, self.viewport.size());
+        let is_large = scale.font.value_size >= LARGE.font.value_size;
+        if plan.is_some() || is_large || !columns::suits_tables(self.needs) {
+            return plan;
+        }
+        self.grouping = Grouping::Tables;
+        self.try_scale(scale, self.viewport.size())
     }
 
     /// Returns whether a group of actors stands beside another role, or in a circle of cards.
@@ -131,34 +178,93 @@ impl<'a> PlanSearch<'a> {
             .any(|lane| has_several_roles || (needs.is_circle() && lane.n_values() > 0))
     }
 
-    /// Returns the plan at one scale, if there is one. It may be higher than the viewport.
-    fn try_scale(&self, mut scale: Scale) -> Option<Plan> {
+    /// Returns whether a slide's large font fits only because names stand above their values, or
+    /// the largest one because labels wrap. Space comes before size.
+    fn is_squeezed(&self, plan: &Plan) -> bool {
+        let font_size = plan.scale.font.value_size;
+        let is_narrow = |block: &Block| matches!(block.form, Form::Compact | Form::Upright);
+        let is_large = self.viewport.width >= WIDE.width && font_size >= LARGE.font.value_size;
+        is_large && plan.blocks.iter().any(is_narrow)
+            || font_size == HUGE.font.value_size && plan.message_lines > 1
+    }
+
+    /// With no values and no diagram, shapes of the usual size would leave the picture empty.
+    fn for_contents(&self, mut scale: Scale) -> Scale {
         let needs = self.needs;
-        // With no values and no diagram, shapes of the usual size would leave the picture empty.
         if needs.lanes.iter().all(|lane| lane.n_values() == 0) && needs.diagram.is_none() {
             scale.radius = scale.radius.max(scale.em(BARE_RADIUS));
         }
+        scale
+    }
 
-        let room = self.room_for_actors(scale)?;
+    /// Gives the room that a plan leaves to its shapes and its padding, a step at a time and in
+    /// turns, for as long as the arrangement stays the same.
+    fn grow_cards(&self, mut plan: Plan) -> Plan {
+        let diagram_width = |plan: &Plan| plan.diagram_area.map_or(0, |area| area.width);
+        let diagram_width_min = DIAGRAM_SHARE_MIN.of(diagram_width(&plan));
+
+        let mut growths = vec![Growth::Shapes, Growth::Width, Growth::Height];
+        for _ in 0..GROWTH_STEPS_MAX {
+            growths.retain(|&growth| {
+                let grown = self.try_growth(&plan, growth);
+                let grown = grown.filter(|grown| diagram_width(grown) >= diagram_width_min);
+                grown.map(|grown| plan = grown).is_some()
+            });
+        }
+        plan
+    }
+
+    /// Returns the same plan with cards that are one step larger, if that leaves room to spare.
+    fn try_growth(&self, plan: &Plan, growth: Growth) -> Option<Plan> {
+        let scale = plan.scale.grown(growth);
+        let try_within = |size: Size, height_max: i32| {
+            let grown = self.try_scale(scale, size)?;
+            (grown.size.height <= height_max && grown.is_arranged_like(plan)).then_some(grown)
+        };
+        let mut size = self.viewport.size();
+        let grown = try_within(size, size.height.max(plan.size.height))?;
+
+        // Only a direction in which the cards have grown needs the margin. A phone has none at its
+        // sides, and a diagram takes whatever is left.
+        let (before, after) = (plan.cells_size(), grown.cells_size());
+        let has_diagram = self.needs.diagram.is_some();
+        if after.width > before.width && !self.needs.is_tall && !has_diagram {
+            let share = match growth {
+                Growth::Shapes => GROWN_SHAPES_SHARE_MAX,
+                Growth::Height | Growth::Width => GROWN_SHARE_MAX,
+            };
+            size.width = share.of(size.width);
+        }
+        if after.height > before.height {
+            size.height = GROWN_SHARE_MAX.of(size.height);
+        }
+        let has_margin = size == self.viewport.size() || try_within(size, size.height).is_some();
+        has_margin.then_some(grown)
+    }
+
+    /// Returns the plan at one scale, if there is one. It may be higher than `size`.
+    fn try_scale(&self, scale: Scale, size: Size) -> Option<Plan> {
+        let needs = self.needs;
+        let room = self.room_for_actors(scale, size)?;
         let mut plan = if let Some(columns) = needs.picture().columns() {
             system::place(needs, columns, scale, room, self.tightest_spacing(scale))?
         } else if needs.is_in_bands() {
             bands::place(needs, scale, room)?
         } else {
-            columns::place(needs, scale, room)?
+            columns::place(needs, scale, room, self.grouping)?
         };
 
         // The planners only know the room for the actors, so the margins are added back.
-        let margins_height = self.viewport.height - room.height;
-        plan.size = Size::new(self.viewport.width, plan.size.height + margins_height);
+        let margins_height = size.height - room.height;
+        plan.size = Size::new(size.width, plan.size.height + margins_height);
         Some(plan)
     }
 
-    /// Returns the viewport without its margins, and without the padding and the title of a box
+    /// Returns a picture without its margins, and without the padding and the title of a box
     /// around some roles. Returns `None` if that title is too wide.
-    fn room_for_actors(&self, scale: Scale) -> Option<Rect> {
+    fn room_for_actors(&self, scale: Scale, size: Size) -> Option<Rect> {
         let RoleBoxSpacing { padding, title } = self.needs.box_spacing(scale);
-        let mut room = Rect::from_centre(ORIGIN, self.viewport.size()).grown(-MARGIN);
+        let mut room = Rect::from_centre(ORIGIN, size).grown(-MARGIN);
         // The title is above and the padding below, so the centre moves by half their difference.
         room.y += (title.height - padding) / 2;
         room.height -= title.height + padding;
@@ -173,7 +279,7 @@ impl<'a> PlanSearch<'a> {
 
     /// Returns how close services may stand. They are squeezed only if no smaller font is left.
     fn tightest_spacing(&self, scale: Scale) -> Spacing {
-        if scale.font == self.smallest_scale.font {
+        if scale.font.value_size == self.smallest_scale.font.value_size {
             Spacing::Tight
         } else {
             Spacing::Comfortable

@@ -233,10 +233,7 @@ impl Layout {
     /// bubble is left out.
     pub fn whole_rect(&self, actor: Actor) -> Rect {
         let own = self.actor_rect_without_bubble(actor);
-        match self.shapes.row(actor) {
-            Some(row) if self.shapes.panels().contains(&row) => row.union(own),
-            _ => own,
-        }
+        self.shapes.row(actor).map_or(own, |row| row.union(own))
     }
 
     /// Returns the corners of the route from one actor to another. If the layout has none, it is

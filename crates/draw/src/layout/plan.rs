@@ -35,6 +35,25 @@ pub(super) struct Plan {
     pub message_lines: usize,
 }
 
+impl Plan {
+    /// Returns the sums of the widths and of the heights of the lanes' cells.
+    pub fn cells_size(&self) -> Size {
+        let cells = || self.blocks.iter().map(|block| block.cell);
+        Size {
+            width: cells().map(|cell| cell.width).sum(),
+            height: cells().map(|cell| cell.height).sum(),
+        }
+    }
+
+    /// Returns whether another plan has the same forms, and as few lines in its labels.
+    pub fn is_arranged_like(&self, other: &Plan) -> bool {
+        let arrangement = |block: &Block| (block.formation, block.form, block.note_side);
+        let mut blocks = self.blocks.iter().zip(other.blocks.iter());
+        self.message_lines == other.message_lines
+            && blocks.all(|(one, other)| arrangement(one) == arrangement(other))
+    }
+}
+
 /// How the actors of a role are positioned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Formation {
@@ -52,6 +71,8 @@ pub(super) struct Block {
     pub anchors: Vec<Point>,
     /// The room that each actor has, relative to that.
     pub cell: Rect,
+    /// The size to which smaller cards are stretched.
+    pub card_size: Size,
     /// Where its peers reach each other in arcs.
     pub arc_side: Side,
     /// The room for these; 0 if their wires are straight.
@@ -78,6 +99,7 @@ impl Block {
             form,
             anchors: anchors.collect(),
             cell,
+            card_size: Size::ZERO,
             arc_side: if is_row { Side::Above } else { Side::Left },
             arc_room: 0,
             note_side: if is_row { Side::Below } else { Side::Right },

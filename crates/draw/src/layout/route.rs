@@ -166,7 +166,7 @@ impl Router<'_> {
         let middle = point(body.x, anchor.y + block.cell.y);
         let middle = body.grown(-card.radius).nearest_to(middle);
 
-        let is_bare = card.slots.is_empty() && card.name.is_none() && block.form != Form::TableRow;
+        let is_bare = card.slots.is_empty() && !card.has_border && block.form != Form::TableRow;
         // Between single actors, wires are level with their shapes, and leave the rest to notes.
         let is_level =
             self.needs.has_only_singles() && card.name.is_none() && !self.needs.is_in_bands();

@@ -1,5 +1,5 @@
 //! The sizes at which actors are drawn. A picture that does not fit takes the next smaller one, and
-//! never gives up its padding.
+//! never gives up its padding. One that has room to spare keeps its font, and its cards grow.
 
 use crate::layout::card::FontMetrics;
 use crate::number::Percent;
@@ -22,68 +22,56 @@ pub struct Scale {
 /// For a few actors.
 pub(crate) const HUGE: Scale = Scale {
     font: FontMetrics {
-        value_size: 33,
-        row_height: 48,
+        value_size: 30,
+        row_height: 44,
     },
-    radius: 48,
-    padding_x: 20,
+    radius: 41,
+    padding_x: 18,
     padding_y: 14,
-    card_gap: 20,
+    card_gap: 16,
 };
 
 /// For up to three actors in a lane.
 pub(crate) const LARGE: Scale = Scale {
     font: FontMetrics {
-        value_size: 27,
-        row_height: 40,
+        value_size: 25,
+        row_height: 36,
     },
-    radius: 37,
-    padding_x: 16,
-    padding_y: 9,
-    card_gap: 14,
+    radius: 31,
+    padding_x: 14,
+    padding_y: 11,
+    card_gap: 13,
 };
 
 /// For a dozen actors.
 pub(crate) const MEDIUM: Scale = Scale {
     font: FontMetrics {
-        value_size: 22,
-        row_height: 27,
+        value_size: 21,
+        row_height: 30,
     },
-    radius: 26,
-    padding_x: 9,
-    padding_y: 6,
-    card_gap: 12,
+    radius: 25,
+    padding_x: 12,
+    padding_y: 8,
+    card_gap: 10,
 };
 
 /// For very large casts, and beside long captions and panels.
 pub(crate) const SMALL: Scale = Scale {
     font: FontMetrics {
         value_size: 17,
-        row_height: 21,
-    },
-    radius: 20,
-    padding_x: 8,
-    padding_y: 5,
-    card_gap: 8,
-};
-
-/// For a phone that is short of width only.
-pub(crate) const NARROW: Scale = Scale {
-    font: FontMetrics {
-        value_size: 14,
         row_height: 24,
     },
     radius: 21,
-    padding_x: 4,
-    padding_y: 7,
-    card_gap: 5,
+    padding_x: 8,
+    padding_y: 6,
+    card_gap: 7,
 };
 
 /// Only for phones and paper, which are read from close up.
 pub(crate) const TINY: Scale = Scale {
     font: FontMetrics {
         value_size: 14,
-        row_height: 18,
+        row_height: 19,
     },
     radius: 15,
     padding_x: 4,
@@ -91,7 +79,34 @@ pub(crate) const TINY: Scale = Scale {
     card_gap: 5,
 };
 
+/// A way in which cards use spare room.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Growth {
+    Shapes,
+    Height,
+    Width,
+}
+
 impl Scale {
+    /// Returns the same font with cards that are one step larger.
+    pub(crate) fn grown(mut self, growth: Growth) -> Scale {
+        match growth {
+            Growth::Shapes => self.radius += self.em(Percent(12)),
+            Growth::Height => {
+                self.padding_y += self.em(Percent(10));
+                self.font.row_height += self.em(Percent(5));
+                self.card_gap += self.em(Percent(6));
+            }
+            Growth::Width => self.padding_x += self.em(Percent(12)),
+        }
+        self
+    }
+
+    /// Returns the extra gap between the name of a role and its first card.
+    pub(crate) fn name_gap(self) -> i32 {
+        self.padding_y / 2
+    }
+
     /// Returns whether no scale has a smaller font.
     pub(crate) fn is_tiny(self) -> bool {
         self.font.value_size <= TINY.font.value_size

@@ -38,7 +38,7 @@ impl ShapeLayout {
         &self.panels
     }
 
-    /// Returns the area that is lifted to highlight an actor. Without one, it gets a halo.
+    /// Returns the panel of an actor whose row continues in a diagram.
     pub(crate) fn row(&self, actor: Actor) -> Option<Rect> {
         self.rows.get(&actor).copied()
     }

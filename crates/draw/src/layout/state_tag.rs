@@ -1,9 +1,8 @@
 //! Chooses and measures the tags that name an actor's state: crashed, isolated, or a word that has
 //! a mark, such as `leader`. A layout has room for the widest tag that an actor may ever get.
 
-use crate::geometry::{Point, Rect, RelativeSize, Size, point};
+use crate::geometry::{Point, Rect, RelativeSize, Side, Size};
 use crate::layout::card::{ActorCard, FontMetrics};
-use crate::layout::scale::SMALL;
 use crate::number::Percent;
 use scene::Picture;
 use scene::cast::{Actor, RoleIndex};
@@ -13,11 +12,6 @@ use scene::picture::traffic::Tally;
 
 /// The height of a tag, in percent of its font size.
 const HEIGHT_PERCENT: Percent = Percent(104);
-/// The distance from the centre of a shape to the top of its tag, in percent of its radius.
-/// It clears the ring.
-const OFFSET_PERCENT: Percent = Percent(118);
-/// The same in small pictures, which have no height to spare.
-const TIGHT_OFFSET_PERCENT: Percent = Percent(112);
 /// The gap between the label of a tally and its boxes, in percent of its font size.
 const TALLY_GAP_PERCENT: Percent = Percent(15);
 
@@ -69,24 +63,28 @@ pub(crate) fn has_tally(picture: &Picture, role: RoleIndex) -> bool {
     tallies.iter().any(|tally| tally.role == role)
 }
 
+/// Returns whether the actors of a role get a tag only if they crash or are isolated.
+pub(crate) fn are_only_about_faults(picture: &Picture, role: RoleIndex) -> bool {
+    let is_mark = |tag: &StateTag<'_>| matches!(tag.state, TaggedState::Marked(_));
+    !has_tally(picture, role) && !list_tags(picture, role).iter().any(is_mark)
+}
+
 /// Returns the size of a tag whose width is given in percent of its font size.
 pub(crate) fn tag_size(width_percent: Percent, font: FontMetrics) -> Size {
+    if width_percent == Percent::ZERO {
+        return Size::ZERO;
+    }
     RelativeSize::new(width_percent, HEIGHT_PERCENT).at(font.tag_font_size())
 }
 
-/// Returns the area of a tag, relative to the centre of its shape.
-pub(crate) fn tag_rect(width_percent: Percent, radius: i32, font: FontMetrics) -> Rect {
+/// Returns the area of a tag on a card. Its width is given in percent of its font size.
+pub(crate) fn tag_rect(card: &ActorCard, width_percent: Percent, font: FontMetrics) -> Rect {
     let size = tag_size(width_percent, font);
-    let offset = if font.value_size > SMALL.font.value_size {
-        OFFSET_PERCENT
-    } else {
-        TIGHT_OFFSET_PERCENT
-    };
-    let top = offset.of(radius);
-    Rect::from_centre(point(0, top + size.height / 2), size)
+    let to_centre = i32::from(card.is_tag_left_aligned) * size.width / 2;
+    Rect::from_centre(tag_position(card).moved(Side::Right, to_centre), size)
 }
 
-/// Returns the centre of the tags of a card.
+/// Returns the point at which the tags of a card are anchored.
 pub(crate) fn tag_position(card: &ActorCard) -> Point {
     card.badge + card.tag_offset
 }

@@ -6,11 +6,11 @@ use deck::measure;
 use scene::{DisplayRegister, ValueForm};
 
 /// The padding around the text of a value, both sides together, in percent of the font size.
-pub(crate) const CHIP_PADDING: Percent = Percent(50);
+pub(crate) const CHIP_PADDING: Percent = Percent(60);
 /// The least width of a value, in the same unit, so that one letter shows enough colour.
 const CHIP_WIDTH_MIN: Percent = Percent(150);
 /// The height of the colour behind a value, in the same unit. It leaves a gap between two rows.
-pub(crate) const CHIP_HEIGHT: Percent = Percent(114);
+pub(crate) const CHIP_HEIGHT: Percent = Percent(128);
 /// The most characters in a short number, its sign included.
 const SHORT_NUMBER_LENGTH_MAX: usize = 3;
 

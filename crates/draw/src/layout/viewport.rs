@@ -1,7 +1,7 @@
 //! The viewports that pictures are laid out for: one for each kind of window, and one for paper.
 
 use crate::geometry::Size;
-use crate::layout::scale::{HUGE, LARGE, MEDIUM, NARROW, SMALL, Scale, TINY};
+use crate::layout::scale::{HUGE, LARGE, MEDIUM, SMALL, Scale, TINY};
 use crate::number::Percent;
 
 /// The smallest font size on a screen, in pixels. If a picture would have to get smaller, the page
@@ -76,9 +76,9 @@ pub const WIDE: Viewport = Viewport {
     scales: &[HUGE, LARGE, MEDIUM, SMALL],
     heights: &[height(100, 0)],
     fonts: &[
-        font(33, 13),
-        font(27, 35),
-        font(22, 53),
+        font(30, 13),
+        font(25, 35),
+        font(21, 53),
         font(17, 95),
         font(14, 200),
         font(11, 400),
@@ -112,7 +112,7 @@ pub const TALL: Viewport = Viewport {
     height: 400,
     control_row_height: 35,
     is_tall: true,
-    scales: &[MEDIUM, SMALL, NARROW, TINY],
+    scales: &[MEDIUM, SMALL, TINY],
     heights: &[
         height(100, 0),
         height(110, 5),

@@ -108,7 +108,7 @@ impl<'a> CascadedStyle<'a> {
         if classes.contains(&"dead") {
             return looks.light_mode_colour("muted");
         }
-        if classes.contains(&"refusal") {
+        if classes.contains(&"refusal") || classes.contains(&"wrong") {
             return looks.light_mode_colour("alarm");
         }
         classes
@@ -207,7 +207,7 @@ impl<'a> FillColours<'a> {
             Some(FillColours::Accent)
         } else if let Some(name) = attribute("data-fill") {
             Some(FillColours::Value(name))
-        } else if is_solid && classes.contains(&"figure") {
+        } else if is_solid && classes.contains(&"figure") || classes.contains(&"marked") {
             Some(FillColours::Accent)
         } else if classes.contains(&"value") {
             Some(FillColours::Transparent)

@@ -111,18 +111,15 @@ pub(super) const COMMON_RULES: &[FallbackRule] = &[
     ),
     class("offstage", &[("visibility", "hidden")]),
     class("ground", &[("fill", "--surface"), ("stroke", "--line")]),
-    class("lifts", &[("visibility", "hidden")]),
+    class("rows", &[("visibility", "hidden")]),
     class(
-        "lift",
+        "highlight",
         &[
             ("fill", "--surface"),
-            ("stroke", "--ink"),
-            ("stroke-width", "2"),
+            ("stroke", "--accent"),
+            ("stroke-width", "2.5"),
         ],
     ),
-    class("disc", &[("stroke", "--line")]),
-    inside("tag", "rect", &[("fill", "--ink")]),
-    inside("tag", "text", &[("fill", "--paper")]),
     class("replaced", &[("fill", "--muted"), ("stroke", "none")]),
     class(
         "bracket",
@@ -233,7 +230,15 @@ pub(super) const COMMON_RULES: &[FallbackRule] = &[
 /// The rules that follow those in a picture of shapes.
 pub(super) const SHAPE_RULES: &[FallbackRule] = &[
     class("area", &[("fill", "none")]),
-    class("boxed", &[("fill", "--surface"), ("stroke", "--line")]),
+    class(
+        "boxed",
+        &[
+            ("fill", "--accent"),
+            ("fill-opacity", ".07"),
+            ("stroke", "--line"),
+        ],
+    ),
+    inside("dead", "boxed", &[("stroke-dasharray", "5 4")]),
     class("why", &[("fill", "--on-fill")]),
     class(
         "shape",
@@ -246,22 +251,9 @@ pub(super) const SHAPE_RULES: &[FallbackRule] = &[
     class("inset", &[("stroke", "--tone")]),
     class("initial", &[("fill", "--on-fill")]),
     inside(
-        "service",
-        "boxed",
-        &[
-            ("fill", "--accent"),
-            ("fill-opacity", ".08"),
-            ("stroke", "--accent"),
-        ],
-    ),
-    inside(
         "full-name",
         "text",
         &[("fill", "--accent"), ("font-weight", "700")],
-    ),
-    class(
-        "underline",
-        &[("stroke", "--accent"), ("stroke-width", "2.5")],
     ),
     class("crown", &[("fill", "--accent")]),
     class("crashed", &[("stroke", "--paper"), ("stroke-width", "3")]),

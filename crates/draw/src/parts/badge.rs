@@ -1,6 +1,6 @@
 //! Turns an actor into its badge: the shape of its role, with an initial or a short name in it.
 
-use crate::layout::card::{ActorCard, FontMetrics};
+use crate::layout::card::{ActorCard, FontMetrics, SHAPE_RADIUS_PERCENT};
 use crate::layout::card_name;
 use crate::number::{Percent, format_two_decimals_max};
 use crate::style::look::RoleLook;
@@ -15,7 +15,7 @@ use svg::node::element::{Circle, Group, Text};
 /// The radius at which badges are drawn, before they are scaled to fit their cards.
 const BADGE_RADIUS: i32 = 30;
 /// The radius of the role's shape in it.
-const SHAPE_RADIUS: i32 = Percent(90).of(BADGE_RADIUS);
+const SHAPE_RADIUS: i32 = SHAPE_RADIUS_PERCENT.of(BADGE_RADIUS);
 /// The width to which a long name is scaled down: 80 % of the diameter.
 const NAME_WIDTH_MAX: i32 = Percent(80).of(2 * BADGE_RADIUS);
 /// The most letters in a name that needs no abbreviation.

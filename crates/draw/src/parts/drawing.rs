@@ -1,13 +1,16 @@
 //! Joins the three things that all drawing needs: what to show, how it looks, and where it goes.
 
 use crate::layout::Layout;
-use crate::parts::emphasis::draw_lift;
+use crate::parts::emphasis::draw_outline;
 use crate::parts::figure;
 use crate::parts::headings::role_names;
 use crate::style::look::RoleLooks;
 use scene::Picture;
+use scene::appearance::flight::{FlightStatus, Weight};
 use scene::cast::Actor;
 use scene::diagram::DiagramKind;
+use scene::picture::frames::moment::Moment;
+use std::collections::BTreeSet;
 use svg::node::element::{Group, Text};
 
 /// A picture that is ready to be drawn: each of its actors has a place in the layout.
@@ -82,6 +85,11 @@ impl<'a> Drawing<'a> {
 
     /// Draws an actor at its position.
     pub(crate) fn draw_actor(self, actor: Actor) -> Group {
+        self.draw_actor_with_marks(actor, &[])
+    }
+
+    /// The same with a mark on the registers that have these indices.
+    pub(crate) fn draw_actor_with_marks(self, actor: Actor, marked: &[usize]) -> Group {
         let Drawing {
             picture,
             looks,
@@ -89,7 +97,7 @@ impl<'a> Drawing<'a> {
         } = self;
         let look = looks.look_of_actor(picture.cast(), actor);
         let card = layout.card(actor);
-        let figure = figure::draw_actor(picture, actor, look, card, layout.font());
+        let figure = figure::draw_actor(picture, actor, look, card, layout.font(), marked);
         let centre = layout.actor_centre(actor);
         figure.set("transform", centre.to_svg_translate())
     }
@@ -119,31 +127,57 @@ impl<'a> Drawing<'a> {
         group
     }
 
-    /// Marks an actor that a sentence is about: it lifts its row, or else puts a halo around
-    /// its shape or a border on its card.
-    pub(crate) fn draw_highlight(self, actor: Actor) -> Group {
-        let Drawing {
-            picture,
-            looks,
-            layout,
-        } = self;
-        // If all rows of a lane were lifted, none would stand out.
-        let n_actors = picture.cast().role_size(actor.role);
-        let mut lane = picture.cast().actors_of_role(actor.role);
-        let is_whole_lane = n_actors > 1 && lane.all(|other| picture.is_highlighted(other));
-        if is_whole_lane || picture.hides_role(actor.role) {
-            return Group::new();
+    /// Marks the actors that a moment is about, and the one that its leading messages go to. Those
+    /// that have gone wrong are red. `web/slide/draw/emphasis.js` chooses the same ones.
+    pub(crate) fn draw_highlights(self, moment: Moment<'_>) -> Group {
+        let picture = moment.picture;
+        let mut actors: BTreeSet<Actor> = moment.subjects.iter().copied().collect();
+        actors.extend(picture.highlighted_actors());
+        // If all actors of a lane were marked, none would stand out.
+        let subjects = actors.clone();
+        actors.retain(|actor| {
+            let mut lane = picture.cast().actors_of_role(actor.role);
+            picture.cast().role_size(actor.role) == 1 || lane.any(|peer| !subjects.contains(&peer))
+        });
+
+        let leading = moment
+            .flights
+            .iter()
+            .filter(|flight| flight.weight == Weight::Main && flight.status != FlightStatus::Lost);
+        if let [receiver] = Vec::from_iter(BTreeSet::from_iter(leading.map(|flight| flight.to)))[..]
+            && self.layout.card(receiver).has_border
+        {
+            actors.insert(receiver);
         }
-        if let Some(lift) = draw_lift(layout, actor) {
-            return Group::new().add(lift);
+
+        let callouts = moment.overlay.callouts.iter();
+        let complaints = callouts.filter(|callout| callout.text.starts_with('✕'));
+        let mut wrong = Vec::from_iter(complaints.flat_map(|callout| &callout.actors));
+        wrong.extend(moment.overlay.blame.iter().flat_map(|blame| &blame.actors));
+
+        actors.retain(|actor| !picture.hides_role(actor.role));
+        let highlights = actors.into_iter().map(|actor| {
+            let class = if wrong.contains(&&actor) || picture.is_dead(actor) {
+                "wrong"
+            } else {
+                self.looks.look_of_actor(picture.cast(), actor).class
+            };
+            self.draw_highlight(actor).set("class", class)
+        });
+        highlights.fold(Group::new(), Group::add)
+    }
+
+    /// Outlines the card or the row of an actor, or else puts a halo around its shape.
+    fn draw_highlight(self, actor: Actor) -> Group {
+        let layout = self.layout;
+        if let Some(outline) = draw_outline(layout, actor) {
+            return Group::new().add(outline);
         }
 
         let card = layout.card(actor);
         let class = if card.is_shape { "halo" } else { "look" };
-        let centre = layout.actor_centre(actor);
         Group::new()
-            .set("class", looks.look_of_actor(picture.cast(), actor).class)
-            .set("transform", centre.to_svg_translate())
+            .set("transform", layout.actor_centre(actor).to_svg_translate())
             .add(figure::draw_ring(class, card, 0, layout.font()))
     }
 }

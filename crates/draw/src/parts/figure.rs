@@ -3,7 +3,7 @@
 use crate::geometry::{Rect, point};
 use crate::layout::card::{self, ActorCard, FontMetrics};
 use crate::layout::state_tag;
-use crate::layout::value_size::{bare_text_offset, is_short_number};
+use crate::layout::value_size::{bare_text_offset, value_width_percent};
 use crate::number::Percent;
 use crate::parts::badge::draw_badge;
 use crate::parts::bubble::draw_speech_bubble;
@@ -20,9 +20,9 @@ use svg::node::element::{Group, Rectangle, Text};
 /// The radius of the corners of a ring around a card, in percent of the font size.
 const RING_CORNER_PERCENT: Percent = Percent(50);
 /// The radius of the corners of cards and panels, in percent of the font size.
-const CARD_CORNER_PERCENT: Percent = Percent(62);
+const CARD_CORNER_PERCENT: Percent = Percent(80);
 /// The limit of that radius, in units.
-const CARD_CORNER_MAX: i32 = 14;
+const CARD_CORNER_MAX: i32 = 18;
 
 /// A rectangle with rounded corners around a card.
 pub(crate) struct CardBorder {
@@ -30,17 +30,22 @@ pub(crate) struct CardBorder {
     pub corner_radius: i32,
 }
 
-/// Draws the figure of an actor, centred on (0, 0).
+/// Draws the figure of an actor, centred on (0, 0). `marked` has the indices of the registers that
+/// stand out in it.
 pub(crate) fn draw_actor(
     picture: &Picture,
     actor: Actor,
     look: RoleLook,
     card: &ActorCard,
     font: FontMetrics,
+    marked: &[usize],
 ) -> Group {
     let mut group = draw_actor_without_registers(picture, actor, look, card, font);
     for (slot, (index, register)) in picture.visible_registers(actor).enumerate() {
         let mut value = draw_register_value(picture, actor, slot, index, card, font);
+        if marked.contains(&index) {
+            value = shape_parts::mark_value(value, register, card.slots[slot], font);
+        }
         if picture.still().changed.contains(&(actor, index)) {
             value = Group::new().set("class", "changed").add(value);
         }
@@ -151,9 +156,6 @@ pub(crate) fn draw_register_value(
     let group = match &register.form {
         ValueForm::Text(_) => {
             let text = replace_none_with_dash(&register.value);
-            if card.is_shape && is_short_number(register) {
-                classes.push("number");
-            }
             if text == "–" {
                 classes.push("nothing");
             }
@@ -167,7 +169,8 @@ pub(crate) fn draw_register_value(
             }
             if card.is_shape {
                 let fill = picture.palette().fill_of_register(picture, actor, index);
-                group = shape_parts::with_fill(group, fill).add(shape_parts::draw_chip(register));
+                let chip = shape_parts::draw_chip(value_width_percent(register));
+                group = shape_parts::with_fill(group, fill).add(chip);
                 if fill.is_none() && offset != 0 {
                     text = text.set("transform", point(offset, 0).to_svg_translate());
                 }

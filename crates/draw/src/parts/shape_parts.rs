@@ -2,18 +2,20 @@
 
 use crate::geometry::{Point, Rect, point};
 use crate::layout::Layout;
+use crate::layout::card::{FontMetrics, RegisterSlot};
 use crate::layout::shapes::HeaderId;
 use crate::layout::state_tag::mark_of_actor;
-use crate::layout::value_size::{CHIP_HEIGHT, value_width_percent};
+use crate::layout::value_size::{CHIP_HEIGHT, CHIP_PADDING, bare_text_offset};
 use crate::number::{Percent, format_percent_as_em};
+use protocol::format::replace_none_with_dash;
 use scene::appearance::fill::Fill;
 use scene::cast::Actor;
 use scene::picture::colours::palette::Mark;
-use scene::{DisplayRegister, Picture};
+use scene::{DisplayRegister, Picture, ValueForm};
 use svg::node::element::{Circle, Group, Path, Rectangle, Text};
 
 /// The radius of the corners of the label behind a value, in percent of the font size.
-const CHIP_CORNER_PERCENT: Percent = Percent(28);
+const CHIP_CORNER_PERCENT: Percent = Percent(32);
 
 // The marks on a badge whose radius is 30.
 const CROWN_PATH: &str = "M-10-25l-2-9 6.5 4 5.5-5.5 5.5 5.5 6.5-4-2 9z";
@@ -63,9 +65,9 @@ pub(crate) fn add_marks(mut badge: Group, picture: &Picture, actor: Actor) -> Gr
     badge
 }
 
-/// Draws the label behind the text of a value. It is invisible unless the value has a colour.
-pub(crate) fn draw_chip(register: &DisplayRegister) -> Rectangle {
-    let width = value_width_percent(register);
+/// Draws the label behind the text of a value. It is invisible unless the value has a colour or a
+/// mark.
+pub(crate) fn draw_chip(width: Percent) -> Rectangle {
     Rectangle::new()
         .set("class", "chip")
         .set("x", format_percent_as_em(-width / 2))
@@ -73,6 +75,29 @@ pub(crate) fn draw_chip(register: &DisplayRegister) -> Rectangle {
         .set("width", format_percent_as_em(width))
         .set("height", format_percent_as_em(CHIP_HEIGHT))
         .set("rx", format_percent_as_em(CHIP_CORNER_PERCENT))
+}
+
+/// Marks a value that has been drawn. Without a colour, its label shrinks to its text, as `fit` in
+/// `web/slide/draw/figure_parts.js` does for the players.
+pub(crate) fn mark_value(
+    mut value: Group,
+    register: &DisplayRegister,
+    slot: RegisterSlot,
+    font: FontMetrics,
+) -> Group {
+    let text = replace_none_with_dash(&register.value);
+    if !matches!(register.form, ValueForm::Text(_)) || text == "–" {
+        return value;
+    }
+
+    let has_colour = value.get_attributes().contains_key("data-fill");
+    if !has_colour && let [chip, _text] = &mut value.get_children_mut()[..] {
+        let offset = point(bare_text_offset(&text, slot, font), 0);
+        let narrow = draw_chip(Percent::bold_width(&text) + CHIP_PADDING);
+        *chip = Box::new(narrow.set("transform", offset.to_svg_translate()));
+    }
+    let classes = format!("{} marked", value.get_attributes()["class"]);
+    value.set("class", classes)
 }
 
 /// Draws the headers of all roles. Those that this layout does not use are hidden, because

@@ -4,15 +4,10 @@ use crate::layout::card::{ActorCard, FontMetrics};
 use crate::layout::state_tag::{
     StateTag, TaggedState, current_state, has_timelines, list_tags, tag_position,
 };
-use crate::number::{Percent, format_two_decimals_max};
 use scene::Picture;
 use scene::cast::Actor;
 use scene::picture::colours::palette::Mark;
-use svg::node::element::{Group, Rectangle, Text};
-
-/// The padding of a tag's background, both sides together, and its height, by the font size.
-const PILL_PADDING: Percent = Percent(36);
-const PILL_HEIGHT: Percent = Percent(104);
+use svg::node::element::{Group, Text};
 
 impl TaggedState {
     /// Returns its name in the attribute `data-for`.
@@ -43,10 +38,10 @@ pub(crate) fn draw_tags(
         .set("class", "tags")
         .set("font-size", font.tag_font_size())
         .set("transform", tag_position(card).to_svg_translate());
+    if card.is_tag_left_aligned {
+        group = group.set("text-anchor", "start");
+    }
     for tag in &tags {
-        if card.has_border {
-            group = group.add(draw_background(tag, Some(tag.state) == current));
-        }
         let mut text = Text::new(tag.text)
             .set("dy", ".35em")
             .set("class", "tag")
@@ -68,27 +63,6 @@ pub(crate) fn draw_tags(
         group = group.add(draw_second_line(leader));
     }
     Some(group)
-}
-
-/// Draws the pill that sets a tag apart from the values of its card. It follows the font size of
-/// each layout.
-fn draw_background(tag: &StateTag<'_>, is_current: bool) -> Rectangle {
-    let width = Percent::bold_width(tag.text) + PILL_PADDING;
-    let em = |length: Percent| format!("{}em", format_two_decimals_max(length.to_factor()));
-    let pill = Rectangle::new()
-        .set("class", "pill")
-        .set("data-for", tag.state.name())
-        .set("fill", "none")
-        .set("x", format!("-{}", em(width / 2)))
-        .set("y", format!("-{}", em(PILL_HEIGHT / 2)))
-        .set("width", em(width))
-        .set("height", em(PILL_HEIGHT))
-        .set("rx", em(PILL_HEIGHT / 3));
-    if is_current {
-        pill
-    } else {
-        pill.set("display", "none")
-    }
 }
 
 /// Draws a leader's word below "isolated". The style sheet shows the group while the actor is

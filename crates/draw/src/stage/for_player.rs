@@ -37,6 +37,8 @@ pub struct PictureData {
     pub tallies: Vec<TallyData>,
     /// The ids of the actors that take part in each sentence of the story.
     pub involved: Vec<Vec<usize>>,
+    /// The values that each sentence names: the id of an actor, and a position on its card.
+    pub named: Vec<Vec<(u8, usize)>>,
     /// The markup of the different layers. The picture has them in a template, from which
     /// the player copies them, so that no script has to parse a text as markup.
     #[serde(skip)]
@@ -174,6 +176,10 @@ impl PictureData {
                 .map(|tally| describe_tally(picture, tally))
                 .collect(),
             involved: involved.collect(),
+            named: story
+                .iter()
+                .map(|frame| frame.list_named_slots(play))
+                .collect(),
             parts,
         }
     }
@@ -242,11 +248,13 @@ fn describe_actor(picture: &Picture, layout: &Layout, actor: Actor) -> ActorSlot
     let centre = layout.actor_centre(actor);
     let has_tally = card.is_shape && state_tag::has_tally(picture, actor.role);
     let note_side = layout.shapes().note_side(actor.role);
+    let tag_width = state_tag::reserved_width_percent(picture, actor.role);
+    let tag = state_tag::tag_rect(card, tag_width, layout.font());
 
     ActorSlots {
         shape: layout.shape_rect(actor),
         area: layout.whole_rect(actor),
-        tally: has_tally.then(|| centre + state_tag::tag_position(card)),
+        tally: has_tally.then(|| centre + tag.centre()),
         side: note_side.map(|side| ORIGIN.moved(side, 1)),
         queue: None,
         reason: None,

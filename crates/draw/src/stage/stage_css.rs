@@ -51,17 +51,10 @@ pub(crate) fn picture_size_css(layout: &Layout, footer: i32) -> String {
     format!(".stage{{--ratio:{width}/{height};--least:{least}px}}")
 }
 
-/// Returns the CSS rules that align values without a colour to the right, whatever the player
-/// writes there. Where `--end` has no value, they stay centred. That takes a translation by 0,
-/// because WebKit keeps the previous transform of a text when it becomes `none`.
-///
-/// Values that are check marks get their rules, too.
+/// Returns the CSS rules that say where values without a colour end, for `shapes.css`. Values that
+/// are check marks get their rules, too.
 pub(crate) fn value_alignment_css(picture: &Picture, layout: &Layout) -> String {
-    let mut style = String::from(
-        "[data-role] .chip+text{transform-box:fill-box;\
-         transform:translate(calc(var(--end,50%) - 50%))}\
-         [data-role] [data-fill]>.chip+text{transform:translate(0)}",
-    );
+    let mut style = String::new();
     let mut actors = picture.cast().actors();
     if actors.any(|actor| picture.check_mark_register(actor).is_some()) {
         style += check_mark::CSS;
@@ -97,9 +90,11 @@ pub(crate) fn css_to_apply_layout(picture: &Picture, layout: &Layout, footer: i3
         style += &format!(".headers :nth-child({index}){{{declarations}}}");
     }
 
-    for (role, card) in picture.cast().role_names().zip(layout.cards()) {
+    for ((index, role), card) in picture.cast().named_roles().zip(layout.cards()) {
         let selector = role_selector(role);
-        for rule in card_css_rules(card, font) {
+        let has_tags = !state_tag::list_tags(picture, index).is_empty();
+        let tag_rule = has_tags.then(|| tag_css_rule(card, font));
+        for rule in card_css_rules(card, font).into_iter().chain(tag_rule) {
             style += &format!("{selector} {rule}");
         }
     }
@@ -151,10 +146,6 @@ fn card_css_rules(card: &ActorCard, font: FontMetrics) -> Vec<String> {
         rules.push(format!(".full-name{{{}}}", css_to_place(name.centre())));
     }
 
-    let placement = css_to_place(state_tag::tag_position(card));
-    let font_size = font.tag_font_size();
-    rules.push(format!(".tags{{{placement};font-size:{font_size}px}}"));
-
     for (index, slot) in card.slots.iter().enumerate() {
         rules.push(format!(".n{index}{{{}}}", css_to_place_or_hide(slot.name)));
         let end = slot
@@ -166,6 +157,17 @@ fn card_css_rules(card: &ActorCard, font: FontMetrics) -> Vec<String> {
         ));
     }
     rules
+}
+
+fn tag_css_rule(card: &ActorCard, font: FontMetrics) -> String {
+    let placement = css_to_place(state_tag::tag_position(card));
+    let font_size = font.tag_font_size();
+    let anchor = if card.is_tag_left_aligned {
+        "start"
+    } else {
+        "middle"
+    };
+    format!(".tags{{{placement};font-size:{font_size}px;text-anchor:{anchor}}}")
 }
 
 fn border_rule(selector: &str, border: &CardBorder) -> String {

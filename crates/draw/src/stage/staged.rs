@@ -9,12 +9,13 @@ use crate::layout::Layout;
 use crate::layout::bounds::room_for_frames;
 use crate::layout::viewport::Viewport;
 use crate::parts::drawing::Drawing;
-use crate::parts::emphasis::{draw_lift, draw_panels};
+use crate::parts::emphasis::{draw_outline, draw_panels};
 use crate::parts::wiring::{self, WirePurpose};
 use crate::storyboard::Storyboard;
 use scene::Picture;
 use scene::picture::frames::key_frames::KeyFrame;
-use scene::picture::frames::moment::OpeningMoment;
+use scene::picture::frames::moment::{Moment, OpeningMoment};
+use scene::picture::frames::overlay::Overlay;
 use std::sync::Arc;
 use svg::node::element::Group;
 
@@ -157,13 +158,13 @@ fn draw_background(drawing: Drawing<'_>) -> Vec<Group> {
     let layout = drawing.layout();
     let mut layers = Vec::new();
     layers.extend(draw_panels(layout));
-    if layout.has_shapes() {
-        for actor in picture.highlighted_actors() {
-            layers.push(drawing.draw_highlight(actor));
-        }
+    if layout.has_shapes() && !picture.plays() {
+        let no_overlay = Overlay::EMPTY;
+        let moment = Moment::without_sentence(picture, &[], &no_overlay);
+        layers.push(drawing.draw_highlights(moment));
     }
     if picture.plays() {
-        layers.extend(draw_lifts(picture, layout));
+        layers.extend(draw_row_outlines(drawing));
     }
 
     let purpose = if picture.plays() {
@@ -177,17 +178,20 @@ fn draw_background(drawing: Drawing<'_>) -> Vec<Group> {
     layers
 }
 
-/// Draws the panel of every row. The player shows those that a sentence is about.
-fn draw_lifts(picture: &Picture, layout: &Layout) -> Option<Group> {
-    let actors = picture.cast().actors();
-    let lifts: Vec<_> = actors
-        .filter_map(|actor| draw_lift(layout, actor))
-        .collect();
-    if lifts.is_empty() {
-        return None;
+/// Draws the outline of each row of a grid. The player shows those that a sentence is about.
+fn draw_row_outlines(drawing: Drawing<'_>) -> Option<Group> {
+    let (cast, layout) = (drawing.picture().cast(), drawing.layout());
+    let in_grid = cast
+        .actors()
+        .filter(|actor| layout.shapes().row(*actor).is_some());
+    let mut group: Option<Group> = None;
+    for actor in in_grid {
+        let class = drawing.looks().look_of_role(cast.role_name(actor)).class;
+        let outline = draw_outline(layout, actor)?.set("data-row", cast.actor_name(actor));
+        let rows = group.unwrap_or_else(|| Group::new().set("class", format!("rows {class}")));
+        group = Some(rows.add(outline));
     }
-    let group = Group::new().set("class", "lifts");
-    Some(lifts.into_iter().fold(group, Group::add))
+    group
 }
 
 /// Returns a layer of the opening frame as the page has it, unless the page leaves it out.

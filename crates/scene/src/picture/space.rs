@@ -382,6 +382,9 @@ fn space_needed_by_random_runs(play: &Play) -> ReservedSpace {
             observer.reserve_space_for_world(world, &mut space);
         });
     }
+
+    // These runs also crash clients, which readers cannot.
+    space.failing_roles.clear();
     space
 }
 

@@ -34,7 +34,7 @@ pub(super) fn lay_out(
     let builder = Builder { contents, scale };
     let name = name.at(scale.font.value_size);
     let padding = PADDING.at(scale.font.value_size);
-    let tag = tag_size(builder);
+    let tag = builder.tag_size();
     let icon = if contents.has_shape {
         RelativeSize::new(2 * ICON_RADIUS + ICON_GAP, 2 * ICON_RADIUS).at(scale.font.value_size)
     } else {
@@ -72,6 +72,7 @@ pub(super) fn lay_out(
         radius,
         name: Some(Rect::from_centre(point(icon.width / 2, header_y), name)),
         tag_offset: point(0, texts_top + texts.size.height + tag.height / 2) - badge,
+        is_tag_left_aligned: false,
         slots: shift_slots(texts.slots, point(-texts.size.width / 2, texts_top)),
         has_border: true,
         is_shape: true,
@@ -94,11 +95,4 @@ fn lay_out_values(builder: Builder<'_>, form: Form, header_width: i32) -> ValueB
         slot.value.x += growth;
     }
     rows
-}
-
-fn tag_size(builder: Builder<'_>) -> Size {
-    if builder.contents.tag_width == Percent::ZERO {
-        return Size::ZERO;
-    }
-    builder.tag().size()
 }

@@ -38,6 +38,7 @@ use crate::labels::message_label;
 use crate::picture::colours::equality::EMPTY_VALUES;
 use crate::picture::frames::beats::{PlayedEvent, find_subject, play_events};
 use crate::picture::frames::changed_entry::find_changed_entry;
+use crate::picture::frames::named_values::find_named_values;
 use crate::picture::frames::numbering::number_flights;
 use crate::picture::frames::outlines::keep_for_sentence;
 use crate::picture::frames::overlay::{Overlay, OverlayFinder};
@@ -71,6 +72,8 @@ pub struct KeyFrame {
     pub since_ms: Option<u32>,
     /// The values that the beat has replaced.
     pub replaced: Vec<ReplacedValue>,
+    /// The other values that its sentence names, each by its index in [`Picture::registers`].
+    pub named: Vec<(Actor, usize)>,
     /// What is drawn across its actors.
     pub overlay: Overlay,
 }
@@ -82,7 +85,7 @@ pub struct ReplacedValue {
     pub actor: Actor,
     /// The index of the register in [`Picture::registers`].
     pub index: usize,
-    /// The earlier text. It is empty if the change is only underlined.
+    /// The earlier text. It is empty if that would tell readers nothing.
     pub text: String,
 }
 
@@ -118,9 +121,21 @@ impl KeyFrame {
             subjects: Vec::new(),
             involved: Vec::new(),
             replaced: Vec::new(),
+            named: Vec::new(),
             since_ms: None,
             overlay,
         }
+    }
+
+    /// Lists the named values as the players know them: by the id of their actor, and by their
+    /// position among its visible registers.
+    pub fn list_named_slots(&self, play: &Play) -> Vec<(u8, usize)> {
+        let slots = self.named.iter().filter_map(|&(actor, index)| {
+            let mut visible = self.picture.visible_registers(actor);
+            let slot = visible.position(|(other, _)| other == index)?;
+            Some((play.roster().position(actor), slot))
+        });
+        slots.collect()
     }
 
     /// Completes `involved`, which starts with the actors whose values have changed, and removes
@@ -313,10 +328,12 @@ impl KeyFrameReplay<'_> {
             subjects: subjects_of_beat(play, index, before, &after),
             involved: changed,
             replaced: find_replaced_values(before, &after),
+            named: Vec::new(),
             since_ms: previous_beat.map(|previous| ends_ms[previous]),
             picture: after,
         };
         frame.add_involved();
+        frame.named = find_named_values(&beat.text, &frame.involved, before, &frame.picture);
         frame
     }
 
@@ -371,7 +388,7 @@ fn list_changed(before: &Picture, after: &Picture) -> Vec<Actor> {
     changed.collect()
 }
 
-/// Returns the values of one picture that differ in the next, unless they were empty.
+/// Returns the values of one picture that differ in the next.
 pub(super) fn find_replaced_values(before: &Picture, after: &Picture) -> Vec<ReplacedValue> {
     let mut replaced = Vec::new();
     for actor in after.cast().actors() {
@@ -386,16 +403,9 @@ pub(super) fn find_replaced_values(before: &Picture, after: &Picture) -> Vec<Rep
             let is_empty =
                 text.split(", ").all(|entry| EMPTY_VALUES.contains(&entry)) || old.raw == "none";
             // A set usually grows by one member, so its earlier value would tell readers nothing.
-            if matches!(old.form, ValueForm::Text(_)) && !is_empty && !old.is_set {
-                replaced.push(ReplacedValue { actor, index, text });
-            } else if after.shows_system() {
-                // A service underlines every change, even without an earlier value to show.
-                replaced.push(ReplacedValue {
-                    actor,
-                    index,
-                    text: String::new(),
-                });
-            }
+            let is_telling = matches!(old.form, ValueForm::Text(_)) && !is_empty && !old.is_set;
+            let text = if is_telling { text } else { String::new() };
+            replaced.push(ReplacedValue { actor, index, text });
         }
     }
     replaced

@@ -9,6 +9,7 @@ pub mod beats;
 mod changed_entry;
 pub mod key_frames;
 pub mod moment;
+mod named_values;
 mod numbering;
 pub mod outlines;
 pub mod overlay;

@@ -24,6 +24,8 @@ pub struct Moment<'a> {
     pub subjects: &'a [Actor],
     /// The values that were replaced during its sentence.
     pub replaced: &'a [ReplacedValue],
+    /// The other values that its sentence names.
+    pub named: &'a [(Actor, usize)],
     /// The time at which the events of its sentence began.
     pub since_ms: Option<u32>,
     /// What is drawn across the actors.
@@ -43,9 +45,18 @@ impl<'a> Moment<'a> {
             history: picture.sequence_diagram(),
             subjects: &[],
             replaced: &[],
+            named: &[],
             since_ms: None,
             overlay,
         }
+    }
+
+    /// Lists the registers of an actor that its sentence has changed or names, by their indices.
+    pub fn list_marked(self, actor: Actor) -> Vec<usize> {
+        let changed = self.replaced.iter().map(|value| (value.actor, value.index));
+        let all = changed.chain(self.named.iter().copied());
+        all.filter_map(|(owner, index)| (owner == actor).then_some(index))
+            .collect()
     }
 }
 
@@ -57,6 +68,7 @@ impl<'a> From<&'a KeyFrame> for Moment<'a> {
             history: frame.picture.sequence_diagram(),
             subjects: &frame.subjects,
             replaced: &frame.replaced,
+            named: &frame.named,
             since_ms: frame.since_ms,
             overlay: &frame.overlay,
         }

@@ -45,7 +45,9 @@ pub fn build_own_frame(picture: &Picture, play: &Play, moment: OwnMoment<'_>) ->
     if !subject.changed.is_empty() {
         let actor = play.roster().actor(subject.event.outcome.actor);
         frame.replaced = find_replaced_values(&picture.snapshot(play, before, 0), &frame.picture);
-        frame.replaced.retain(|value| value.actor == actor);
+        frame
+            .replaced
+            .retain(|value| value.actor == actor && !value.text.is_empty());
     }
     frame
 }
