@@ -7,7 +7,7 @@ use crate::frame::callouts::CalloutPlace;
 use crate::frame::occupied::ItemKind;
 use crate::frame::placer::Placer;
 use crate::frame::plate::{PART_TOLERANCE, pointer_ends};
-use crate::geometry::{Point, Rect, Side, polyline};
+use crate::geometry::{Point, Rect, Side};
 use crate::layout::note::{Plate, bracket_depth};
 use scene::cast::Actor;
 
@@ -156,10 +156,6 @@ impl Placer<'_> {
     /// Returns whether a pointer passes no text, and touches no arrow.
     fn can_point(&self, plate: Rect, target: Rect) -> bool {
         let [start, end] = pointer_ends(plate, target, self.font_size);
-        let strikes_text = self.occupied.items.iter().any(|item| {
-            matches!(item.kind, ItemKind::Text | ItemKind::Plate)
-                && polyline::crosses(&[start, end], item.area.grown(-1))
-        });
 
         let is_arrow = |points: &Vec<Point>| {
             let mut brackets = self.brackets.iter();
@@ -171,6 +167,6 @@ impl Placer<'_> {
             let mut lines = self.occupied.lines.iter();
             lines.any(|line| !line.is_faint && line.crosses(spot) && is_arrow(&line.points))
         });
-        !touches_arrow && !strikes_text
+        !touches_arrow && !self.occupied.strikes_text(&[start, end])
     }
 }

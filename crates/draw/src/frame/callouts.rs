@@ -71,7 +71,13 @@ impl Placer<'_> {
         if let Some(place) = &mut place
             && let Some(subject) = Rect::enclosing(&targets.areas)
         {
-            place.plate = self.grow_into_pill(place.plate.clone(), subject, &callout.actors);
+            let pill = self.grow_into_pill(place.plate.clone(), subject, &callout.actors);
+            // Its pointers move with it.
+            let pointers = place.pointed_at.iter();
+            let mut pointers = pointers.map(|it| pointer_ends(pill.area, *it, self.font_size));
+            if !pointers.any(|pointer| self.occupied.strikes_text(&pointer)) {
+                place.plate = pill;
+            }
         }
         if let Some(bracket) = targets.bracket {
             lines.extend(bracket);

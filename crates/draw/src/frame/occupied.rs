@@ -127,6 +127,14 @@ impl Occupied {
         texts.any(|text| text.area.overlaps(area, 0))
     }
 
+    /// Returns whether a line passes through a text, and does not just end at its edge.
+    pub(super) fn strikes_text(&self, line: &[Point]) -> bool {
+        self.items.iter().any(|item| {
+            matches!(item.kind, ItemKind::Text | ItemKind::Plate)
+                && polyline::crosses(line, item.area.grown(-1))
+        })
+    }
+
     /// Returns whether a text in this area would read as one phrase with a heading.
     pub fn continues_heading(&self, area: Rect) -> bool {
         self.headings.iter().any(|heading| {
