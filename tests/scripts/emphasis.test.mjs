@@ -14,8 +14,9 @@ function element(...names) {
 }
 
 test("`lit` fades the others until the run begins or a sentence is about them", () => {
-  const figures = [element("lit"), element("dim"), element("dim")];
-  const querySelectorAll = (selector) => (selector === ".lifts" ? [] : figures);
+  const figures = [element("lit"), element("dim"), element("dim")]
+    .map((figure) => ({ ...figure, dataset: {} }));
+  const querySelectorAll = (selector) => (selector.startsWith("[data-actor]") ? figures : []);
   const dimmed = (look, ...classes) => {
     const svg = { ...element(...classes), querySelectorAll };
     emphasize(svg, figures, { look, changed: [], others: [] });

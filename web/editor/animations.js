@@ -149,10 +149,6 @@ function openAnimations(editor) {
   const figures = protocols.map((name) =>
     card(`Rules of ${name}`, "as a figure", choose({ from: "algorithm", name }, "Picture")),
   );
-  const unused = (deck.outline?.unused_scenes ?? []).map(([name, sentence]) => {
-    const run = choose({ from: "scene", name }, sentence ? "Story" : "Picture");
-    return card(name, plainText(sentence), run);
-  });
   const fromLesson = () => {
     dialog.close();
     openLessons(editor, true);
@@ -171,12 +167,7 @@ function openAnimations(editor) {
       card("From a lesson…", "with its story", fromLesson),
       ...figures,
     ),
-    ...(unused.length
-      ? [
-          make("h3", {}, "Or a scene of this lesson that no slide shows"),
-          make("div", { class: "cards" }, ...unused),
-        ]
-      : []),
+    ...drawUnusedScenes(editor, choose),
     make("h3", {}, "Or do without a protocol"),
     make(
       "div",
@@ -190,6 +181,16 @@ function openAnimations(editor) {
     ),
   );
   name.focus();
+}
+
+/** @type {(editor: Editor, choose: (animation: Animation, tab: string) => () => void) => Node[]} */
+function drawUnusedScenes({ deck }, choose) {
+  const cards = (deck.outline?.unused_scenes ?? []).map(([name, sentence]) => {
+    const run = choose({ from: "scene", name }, sentence ? "Story" : "Picture");
+    return card(name, plainText(sentence), run);
+  });
+  const heading = make("h3", {}, "Or a scene of this lesson that no slide shows");
+  return cards.length ? [heading, make("div", { class: "cards" }, ...cards)] : [];
 }
 
 /** The lesson from which the author has taken something last, and probably wants more. */

@@ -140,7 +140,7 @@ parameter: string, });
 /**
  * Where the scene of a slide comes from.
  */
-export type Animation = { "from": "starter", starter: string, name: string, } | { "from": "protocol", name: string, } | { "from": "algorithm", name: string, } | { "from": "lesson", lesson: string, row: number, } | { "from": "still" } | { "from": "story" } | { "from": "nowhere" };
+export type Animation = { "from": "starter", starter: string, name: string, } | { "from": "protocol", name: string, } | { "from": "scene", name: string, } | { "from": "algorithm", name: string, } | { "from": "lesson", lesson: string, row: number, } | { "from": "still" } | { "from": "story" } | { "from": "nowhere" };
 
 /**
  * What happens to a slide.
@@ -749,7 +749,7 @@ page: string,
 condition: Condition, };
 
 /**
- * The actors that stand out. `web/slide/draw/emphasis.js` lifts them, and fades the rest.
+ * The actors that stand out. `web/slide/draw/emphasis.js` outlines them, and fades the rest.
  */
 export type Focus = {
 /**
@@ -763,7 +763,11 @@ changed: Array<number>,
 /**
  * The others that take part.
  */
-others: Array<number>, };
+others: Array<number>,
+/**
+ * The values that the sentence names: an actor, and a position on its card.
+ */
+named?: Array<[number, number]>, };
 
 /**
  * A key with its value, and the control that changes it.
@@ -1046,6 +1050,10 @@ has_stories: boolean,
  */
 protocols: Array<string>,
 /**
+ * The scenes that no slide has, each with the first sentence of its story, if any.
+ */
+unused_scenes: Array<[string, string]>,
+/**
  * The languages into which it is translated.
  */
 languages: Array<string>,
@@ -1178,7 +1186,11 @@ tallies: Array<TallyData>,
 /**
  * The ids of the actors that take part in each sentence of the story.
  */
-involved: Array<Array<number>>, };
+involved: Array<Array<number>>,
+/**
+ * The values that each sentence names: the id of an actor, and a position on its card.
+ */
+named: Array<Array<[number, number]>>, };
 
 /**
  * The places of everything in one viewport. Lengths are in the units of the picture.
@@ -1292,6 +1304,10 @@ replacement: Replacement | null,
  * A scene that replays the run that breaks a claim, as TOML for `scenes.toml`.
  */
 counterexample: string | null,
+/**
+ * The name of a scene whose story fits the cast, if that of this scene does not.
+ */
+other_scene: string | null,
 /**
  * The message as a terminal shows it.
  */
@@ -1666,7 +1682,7 @@ tokens: { [key in string]: Token }, };
 /**
  * Something that can be done with a slide.
  */
-export type SlideAction = { "move": number } | "copy" | { "hide": boolean } | "remove" | "add" | { "take": { lesson: string, row: number, } };
+export type SlideAction = { "move": number } | "copy" | "split" | { "hide": boolean } | "remove" | "add" | { "take": { lesson: string, row: number, } };
 
 /**
  * Identifies a slide however it is moved or edited, for as long as the workspace lives.
