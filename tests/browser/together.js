@@ -13,12 +13,8 @@
   const faults = [];
   const range = document.createRange();
   range.selectNodeContents(said);
-  const place = find(".said");
-  // Only a caption, or a sentence that is too long for a slide, scrolls, and its box shows that.
-  const mayScroll = !find(".under.running") || said.textContent.trim().split(/\s+/).length > 30;
-  const isLong = mayScroll && place.matches("[data-scrolls], [data-overflows] > *");
-  const [words, bar, picture] = [isLong ? place : range, find(".controls"), find("svg.stage")].map((one) => one.getBoundingClientRect());
-  // The page lets its box cut this much of the space below the last line: see `reader/text_box.js`.
+  const [words, bar, picture] = [range, find(".controls"), find("svg.stage")].map((one) => one.getBoundingClientRect());
+  // This much is only the space below the last line.
   const slack = 3;
   if (words.top < -1 || words.bottom > bar.top + slack || words.left < -1 || words.right > innerWidth + 1) {
     faults.push(`the sentence is at ${Math.round(words.top)} to ${Math.round(words.bottom)}, and the visible part ends at ${Math.round(bar.top)}`);

@@ -323,10 +323,7 @@ fn only_the_first_interactive_slide_has_the_hint() {
         ["index.html", "1.html", "2.html", "3.html"]
             .map(|name| page_html(&site, name).contains(text))
     };
-    assert_eq!(
-        has("<p hidden class=\"hint\">"),
-        [false, false, true, false]
-    );
+    assert_eq!(has("<p class=\"hint\""), [false, false, true, false]);
     // Two of three acceptors are up, but only one of them can answer. So the page claims neither.
     assert_eq!(has("<p class=\"judged\"></p>"), [true, false, true, true]);
 }

@@ -113,7 +113,7 @@ fn a_file_replaces_only_the_one_of_its_name() {
     assert!(page_html(&site, "lock.html").contains("Mine"));
 
     let site = build_with_template("style/slide.css", "h1 { color: red }");
-    assert!(page_html(&site, "index.html").contains(".cover .under{"));
+    assert!(page_html(&site, "index.html").contains(".cover .under"));
 }
 
 #[test]

@@ -40,7 +40,7 @@ fn render(text: &str, is_one_by_one: bool) -> String {
         .split_once("<div class=\"caption\"")
         .and_then(|it| it.1.split_once('>'));
     let html = html
-        .and_then(|it| it.1.split_once("</div></div>\n</div>"))
+        .and_then(|it| it.1.split_once("</div></div></div></div>"))
         .expect("it has a text")
         .0;
     let images = html

@@ -86,7 +86,7 @@ fn a_setting_at_the_end_of_the_file_has_to_move_to_its_top() {
             messages.contains(&format!("stands in `{header}`")),
             "{messages}"
         );
-        assert_eq!(messages.matches("help:").count(), 1, "{messages}");
+        assert_eq!(messages.matches("error:").count(), 1, "{messages}");
     }
 }
 

@@ -29,31 +29,34 @@ fn build(slides: &[(&str, usize)]) -> Site {
     build_or_panic(&deck)
 }
 
-/// Returns the size of a slide's text at 1280 by 720, in pixels.
-fn text_size(site: &Site, page: usize) -> i32 {
+/// Returns the size of a slide's `sentence` or its `lasting` caption at 1280 by 720, in pixels.
+fn text_size(site: &Site, page: usize, text: &str) -> i32 {
     let html = page_html(site, &format!("{page}.html"));
-    let scale = html.split_once(";--text-scale:").map_or("1", |(_, rest)| {
-        rest.split([';', '}']).next().expect("it has a value")
-    });
+    let (_, rest) = html
+        .rsplit_once(&format!("--{text}-size:"))
+        .expect("it has a size");
+    let scale = rest.split([';', '}']).next().expect("it has a value");
     (scale.parse::<f64>().expect("it is a number") * 26.0).round() as i32
 }
 
 #[test]
 fn a_deck_of_long_captions_has_one_size_except_for_the_longest() {
-    let site = build(&[("small", 1), ("small", 4), ("small", 7), ("crowded", 12)]);
-    let [short, medium, long, longest] = [1, 2, 3, 4].map(|page| text_size(&site, page));
+    let site = build(&[("small", 3), ("small", 4), ("small", 6), ("crowded", 12)]);
+    let [short, medium, long, longest] = [1, 2, 3, 4].map(|page| text_size(&site, page, "lasting"));
     assert_eq!((short, medium), (long, long));
-    assert!(
-        longest < 26 && (0..=2).contains(&(long - longest)),
-        "{long} {longest}"
-    );
+    assert!((1..=2).contains(&(long - longest)), "{long} {longest}");
+    let sentences = [1, 2, 3, 4].map(|page| text_size(&site, page, "sentence"));
+    assert_eq!(sentences, [long + 2; 4]);
 }
 
 #[test]
 fn one_long_caption_leaves_the_short_ones_as_they_are() {
     let site = build(&[("small", 1), ("small", 2), ("crowded", 12)]);
-    assert_eq!([1, 2].map(|page| text_size(&site, page)), [26, 26]);
-    assert!(text_size(&site, 3) < 26);
+    assert_eq!(
+        [1, 2].map(|page| text_size(&site, page, "sentence")),
+        [26, 26]
+    );
+    assert!(text_size(&site, 3, "lasting") < 26);
 }
 
 #[test]

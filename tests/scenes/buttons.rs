@@ -191,7 +191,7 @@ fn a_story_names_the_message_of_a_fault_like_a_button() {
 #[test]
 fn a_slide_says_what_a_click_does_to_a_message_and_marks_a_found_run() {
     let (page, _) = build("faults = [\"drop\", \"hold\"]\nfind = \"twice\"");
-    assert!(page.contains("data-always>You can drop or hold back a message"));
+    assert!(page.contains("class=\"hint stays\" lang=\"en\">You can drop or hold back a message"));
     assert!(page.contains(" data-found "));
 
     let (page, _) = build("");

@@ -163,6 +163,8 @@ export class Canvas {
     const body = lasting ?? page?.querySelector(this.isCover ? ".lead" : "[role=status]");
     this.#placeTitle(heading);
     this.#place(text, body, DEFAULTS.text);
+    const controls = page?.querySelector(".controls");
+    if (lasting && controls) this.#endAbove(controls);
     text.field.setPlaceholder(this.#textPlaceholder());
 
     const diagramHeight = page?.querySelector("main .mermaid")?.clientHeight || SLIDE_HEIGHT / 2;
@@ -250,6 +252,18 @@ export class Canvas {
   #textPlaceholder() {
     if (this.isCover) return "What the lesson is about";
     return this.deck.slide?.scene ? "Add a sentence" : "Add text, or drop an image";
+  }
+
+  /**
+   * A caption may go on below the slide. Its field takes no clicks from the controls, until it is
+   * being edited.
+   * @param {Element} controls
+   */
+  #endAbove(controls) {
+    const { style, classList } = this.text.box;
+    const room = controls.getBoundingClientRect().top - parseFloat(style.top);
+    style.minHeight = `${Math.min(parseFloat(style.minHeight), room)}px`;
+    if (!classList.contains("shown")) style.maxHeight = `${room}px`;
   }
 
   /**

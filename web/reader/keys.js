@@ -32,12 +32,12 @@ function isOwned(target, name) {
 }
 
 /**
- * Whether the slide, or the focused panel or box of text, can still scroll in the direction of the
- * key. Scrolling then takes precedence over moving on.
+ * Whether the slide, or the focused panel, can still scroll in the direction of the key.
+ * Scrolling then takes precedence over moving on.
  * @type {(target: Element, name: string) => boolean}
  */
 function scrolls(target, name) {
-  const panel = target.closest("section, [data-scrolls]");
+  const panel = target.closest("section");
   const isDown = /^(ArrowDown|PageDown|Space)$/.test(name);
   if (!isDown && !/^(ArrowUp|PageUp|Shift\+Space)$/.test(name)) return false;
 

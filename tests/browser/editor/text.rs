@@ -297,13 +297,13 @@ pub async fn field_of_a_long_caption_covers_no_control(browser: &mut Browser) {
         (PROTOCOL_FILE, PROTOCOL),
     ]);
     let editor = open_editor(browser, &watched, 2).await;
-    editor.wait_for_slide_count(".said[data-scrolls]", 1).await;
-    let (field, text_box) = (query(".overlay.text"), query_slide(".said"));
-    let ends_with_box = format!(
+    editor.wait_for_slide_count(".lasting", 1).await;
+    let (field, controls) = (query(".overlay.text"), query_slide(".controls"));
+    let ends_above_controls = format!(
         "Math.abs({field}.offsetTop + {field}.offsetHeight - \
-        {text_box}.getBoundingClientRect().bottom) < 2"
+        {controls}.getBoundingClientRect().top) < 2"
     );
-    editor.wait_for(&ends_with_box).await;
+    editor.wait_for(&ends_above_controls).await;
     close_editor(editor, &watched).await;
 }
 

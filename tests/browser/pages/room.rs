@@ -56,22 +56,20 @@ pub async fn phone_shows_actors_at_an_ending_and_all_answers(browser: &mut Brows
     browser.wait_for(&are_in_view(".guess button")).await;
 }
 
-/// A slide has one size of text. Its sentence is in view, its buttons are below the box, and a box
-/// that scrolls shows that, and lets a keyboard in and a clicker out.
-pub async fn text_keeps_its_size_in_a_box_that_scrolls(browser: &mut Browser) {
-    let caption = "Every replica applies the same requests in the same order. ".repeat(30);
+/// A caption that is too long makes the page longer. The sentence and its buttons are in view, and
+/// a clicker reaches the end of the caption and goes on from there.
+pub async fn long_caption_scrolls_with_the_page(browser: &mut Browser) {
+    let caption = "Every replica applies the same requests in the same order. ".repeat(45);
     let slides = format!("title\tsubtitle\tscene\nLong\t{caption}\tpay\nEnd\tThat is all.\t\n");
     let scenes = "[scene.pay]\nprotocol = \"single\"\ncast = { client = 1, server = 1 }\n\
         buttons = [{ say = \"Pay\", do = [\"client 1\"] }]\n\
         story = [{ say = \"The client pays.\", do = \"client 1\", until = \"rest\" }]\n";
     let name = format!("text-box-{}", browser.needs_error_listener());
     let deck = build_with_protocols(&name, &slides, scenes, &[("single", SINGLE)], &[]);
-    let find = |selector: &str| format!("document.querySelector('{selector}')");
-    let (text, sentence) = (find(".said"), find("[role=status]"));
-    let size = format!("getComputedStyle({sentence}).fontSize");
+    let size = "getComputedStyle(document.querySelector('[role=status]')).fontSize";
     let are_in_order =
         "((boxes) => boxes.slice(1).every((box, nth) => boxes[nth].bottom < box.top + 1))(
-        ['h1', '.said', '.buttons button', '.controls']
+        ['h1', '.said', '.buttons button', '.lasting']
             .map((it) => document.querySelector(it).getBoundingClientRect()))";
 
     for (width, height) in [(390, 664), (844, 390), (1366, 650)] {
@@ -80,44 +78,71 @@ pub async fn text_keeps_its_size_in_a_box_that_scrolls(browser: &mut Browser) {
         browser.open(&file_url(&deck, "index.html")).await;
         browser.wait_for_slide(1).await;
         browser.wait_for(&are_in_view(".buttons button")).await;
-        // On a phone, the page scrolls instead, and the caption passes behind the buttons.
-        if width > 1000 {
-            browser.wait_for(are_in_order).await;
-        }
-        let before = browser.eval(&size).await;
+        browser.wait_for(are_in_order).await;
+        browser.find_element("[data-goes-on]").await;
+        let before = browser.eval(size).await;
 
         browser.click(".buttons button").await;
         browser.find_element(".under.running").await;
         browser.wait_for(&are_in_view("[role=status]")).await;
-        assert_eq!(browser.eval(&size).await, before, "at {width}");
+        assert_eq!(browser.eval(size).await, before, "at {width}");
     }
 
     browser.open("about:blank").await;
     browser.open(&file_url(&deck, "index.html")).await;
     browser.wait_for_slide(1).await;
-    let fades = format!(
-        "((style) => /gradient/.test(style.maskImage || style.webkitMaskImage)
-            && style.getPropertyValue('--is-below') === '1')(getComputedStyle({text}))"
-    );
-    browser.wait_for(&fades).await;
-    let focus = format!("({text}.focus(), {text}.tabIndex)");
-    assert_eq!(browser.eval(&focus).await, 0);
-
     let page_down = char::from(Key::PageDown).to_string();
     browser.press_keys(&page_down).await;
-    browser.wait_for(&format!("{text}.scrollTop > 0")).await;
-    assert_eq!(browser.eval(&format!("!{}", find(".running"))).await, true);
+    browser.wait_for("scrollY > 0").await;
+    assert_eq!(
+        browser.eval("!document.querySelector('.running')").await,
+        true
+    );
 
     // Engines scroll smoothly, so a key may come before the last one has had its effect.
     let has_moved_on = "!!document.querySelector('.running, .plain')";
     for _ in 0..200 {
         if browser.eval(has_moved_on).await == true {
-            return;
+            return browser
+                .wait_for(&are_in_view("[role=status], .stage"))
+                .await;
         }
         browser.press_keys(&page_down).await;
         browser.wait_for_animation_frame().await;
     }
-    panic!("a clicker is stuck in the box");
+    panic!("a clicker is stuck in the caption");
+}
+
+/// The picture is higher than the window, so it would follow its steps.
+pub async fn neither_a_tap_nor_a_step_scrolls_against_the_reader(browser: &mut Browser) {
+    browser.set_viewport(390, 480).await;
+    open(browser, browser.bank_deck_dir(), 23).await;
+    click_actor(browser, "client 1").await;
+    browser.find_element(".under.running").await;
+    browser.wait_for_animation_frame().await;
+    assert_eq!(browser.eval("scrollY").await, 0);
+
+    let mut positions = Vec::new();
+    for has_scrolled in [false, true] {
+        browser.open("about:blank").await;
+        open(browser, browser.bank_deck_dir(), 23).await;
+        if has_scrolled {
+            let scroll = "new Promise((done) => {
+                dispatchEvent(new Event('wheel'));
+                addEventListener('scroll', () => done(true));
+                scrollTo(0, 5);
+            })";
+            browser.eval(scroll).await;
+        }
+        browser.eval("location.hash = '#beat=99'").await;
+        browser.find_element(".under.ended").await;
+        if !has_scrolled {
+            browser.wait_for("scrollY > 5").await;
+        }
+        browser.wait_until_settled().await;
+        positions.push(browser.eval("Math.round(scrollY)").await);
+    }
+    assert_eq!(positions[1], 5);
 }
 
 /// The answers, the verdict, the learners and the instruction are in view, and nothing lies above them.
@@ -151,9 +176,8 @@ pub async fn phone_shows_all_of_a_paxos_slide(browser: &mut Browser) {
         }
         for _ in 0..6 {
             browser.advance_clock(2500).await;
-            // A sentence of three lines comes first. The page then scrolls to the instruction.
             let parts = "main > figure > .stage [data-role=learner] .boxed, [role=status], \
-                .under:not([data-overflows]) .instruction small";
+                .instruction small";
             browser.wait_for(&are_in_view(parts)).await;
         }
     }
@@ -167,7 +191,7 @@ fn are_in_view(selector: &str) -> String {
     format!(
         "((all) => all.length > 0 && all.every((it) => {{
             const {{ x, width, top, bottom }} = it.getBoundingClientRect();
-            const owner = it.closest('svg, .under');
+            const owner = it.closest('svg, .under, .lasting');
             return [top + 2, bottom - 2].every((y) => owner.contains(document.elementFromPoint(x + width / 2, y)));
         }}))([...document.querySelectorAll('{selector}')].filter((it) => it.getClientRects().length))"
     )
@@ -187,8 +211,8 @@ fn build_with_long_captions(name: &str) -> PathBuf {
 /// On a phone, the page scrolls to the end of a caption, and says so. The sentence is in view.
 pub async fn phone_scrolls_the_page_and_no_box(browser: &mut Browser) {
     let deck = build_with_long_captions("page-scrolls");
-    let is_read = "!document.querySelector('[data-goes-on], [data-scrolls]')
-        && document.querySelector('.instruction').getBoundingClientRect().bottom
+    let is_read = "!document.querySelector('[data-goes-on]')
+        && document.querySelector('.lasting').getBoundingClientRect().bottom
             < document.querySelector('.controls').getBoundingClientRect().top + 1";
     for (width, height) in [(390, 664), (320, 568), (750, 340)] {
         browser.open("about:blank").await;
@@ -196,7 +220,7 @@ pub async fn phone_scrolls_the_page_and_no_box(browser: &mut Browser) {
         browser
             .open(&format!("{}#beat=5", slide_url(&deck, 23)))
             .await;
-        browser.find_element(".running[data-goes-on]").await;
+        browser.find_element("[data-goes-on] .running").await;
         browser.wait_for(&are_in_view("[role=status]")).await;
         browser.eval("(scrollTo(0, 9999), true)").await;
         browser.wait_for(is_read).await;
@@ -214,24 +238,19 @@ pub async fn phone_on_its_side_shows_a_question_with_its_answers(browser: &mut B
         .await;
 }
 
-/// A caption that stays keeps its place and size. The sentence comes before it, and is neither
-/// larger nor heavier.
-pub async fn long_caption_remains_the_main_text(browser: &mut Browser) {
+/// A caption that stays keeps its place and size. The sentence stands above it, and is no smaller.
+pub async fn long_caption_stays_below_the_panel(browser: &mut Browser) {
     let deck = build_with_long_captions("main-text");
-    let is_first = "document.querySelector('[role=status]').getBoundingClientRect().bottom
-        <= document.querySelector('[role=status] + .instruction').getBoundingClientRect().top";
-    let caption = "((box, range) => {
-        range.selectNodeContents([...box.querySelectorAll('.caption p')].find((it) => it.offsetHeight));
-        const { x, y, height } = range.getClientRects()[0];
-        return [x, y + box.scrollTop, height].map(Math.round);
-    })(document.querySelector('.said'), new Range())";
-    let is_lighter = "(([sentence, caption]) => ['fontSize', 'fontWeight']
-        .every((key) => parseFloat(sentence[key]) <= parseFloat(caption[key])))(
-        ['.running [role=status]', '.instruction'].map((it) => getComputedStyle(document.querySelector(it))))";
+    let is_first = "document.querySelector('main > figure').getBoundingClientRect().bottom
+        <= document.querySelector('.lasting').getBoundingClientRect().top";
+    let caption = "(({ x, y, height }) => [x, y + scrollY, height].map(Math.round))(
+        document.querySelector('.lasting p').getBoundingClientRect())";
+    let leads =
+        "(([sentence, caption]) => sentence >= caption)(['.running [role=status]', '.lasting']
+        .map((it) => parseFloat(getComputedStyle(document.querySelector(it)).fontSize)))";
 
-    // A phone keeps no place for the sentence above a caption that it cannot show as a whole.
     for (width, height, states) in [
-        (390, 664, &[1][..]),
+        (390, 664, &[1, 14][..]),
         (820, 1180, &[1, 14, 23]),
         (1366, 650, &[1, 14, 23]),
     ] {
@@ -243,12 +262,12 @@ pub async fn long_caption_remains_the_main_text(browser: &mut Browser) {
             browser.find_element(".under.running").await;
             assert_eq!(browser.eval(caption).await, before, "{state} at {width}");
             assert_eq!(browser.eval(is_first).await, true, "{state} at {width}");
-            assert_eq!(browser.eval(is_lighter).await, true, "{state} at {width}");
+            assert_eq!(browser.eval(leads).await, true, "{state} at {width}");
         }
     }
 
     browser
-        .wait_for(&are_in_view(".instruction, [role=status]"))
+        .wait_for(&are_in_view(".lasting p, [role=status]"))
         .await;
 }
 
@@ -278,7 +297,7 @@ pub async fn captions_and_pictures_stay_legible_on_a_laptop(browser: &mut Browse
     browser.set_viewport(1366, 650).await;
 
     open(browser, &deck, 1).await;
-    let size = "getComputedStyle(document.querySelector('.said .caption')).fontSize";
+    let size = "getComputedStyle(document.querySelector('.lasting .caption')).fontSize";
     let before = browser.eval(size).await;
     click_actor(browser, "client 1").await;
     browser.find_element(".under.running").await;
@@ -311,8 +330,7 @@ pub async fn captions_of_the_paxos_lesson_are_whole_on_a_laptop(browser: &mut Br
         open(browser, &deck, state).await;
         browser.press_keys(&Key::Right).await;
         browser.find_element(".under.running").await;
-        let is_whole = "((box) => box.scrollHeight <= box.clientHeight + 1)(
-            document.querySelector('.said'))";
+        let is_whole = "document.scrollingElement.scrollHeight <= innerHeight + 1";
         browser.wait_for(is_whole).await;
     }
 }
@@ -331,7 +349,7 @@ pub async fn without_stories_a_click_leaves_the_caption_alone(browser: &mut Brow
     browser
         .find_element(".running [role=status] > .unseen")
         .await;
-    browser.wait_for(&are_in_view(".instruction p")).await;
+    browser.wait_for(&are_in_view(".lasting p")).await;
 }
 
 async fn open(browser: &Browser, deck: &Path, state: u32) {

@@ -405,7 +405,7 @@ pub async fn long_caption_is_readable_beside_all_actors(browser: &mut Browser) {
     let scenes = "[scene.a]\ncast = { client = 2, replica = 3 }\n";
     let folder = build_test_deck("long-caption", &slides, scenes);
     let measure = "(() => {
-      const [caption, box] = ['.caption', '.said'].map((it) => document.querySelector(it));
+      const [caption, box] = ['.lasting .caption', '.lasting'].map((it) => document.querySelector(it));
       const { fontSize } = getComputedStyle(caption);
       const actor = document.querySelector('[data-actor=\"replica 3\"]').getBoundingClientRect();
       const isClear = actor.bottom <= box.getBoundingClientRect().top;

@@ -17,19 +17,15 @@ role server
         append command to log
 ";
 
-/// The hint is there until the reader goes on, and then never comes back. All entries of a list can
+/// The hint is there until the reader goes on. All entries of a list can
 /// be seen by pointing at it, and with a keyboard.
-pub async fn hint_appears_once_and_long_lists_have_a_tooltip(browser: &mut Browser) {
+pub async fn hint_opens_the_slide_and_long_lists_have_a_tooltip(browser: &mut Browser) {
     let slides =
         format!("{HEADER}0\tA log\tPress →.\t1\t1\t1\t1\n1\tAgain\tPress →.\t1\t1\t1\t1\n");
     let scenes = "[scene.log]\nslides = [0, 1]\nprotocol = \"log\"\ndrive = \"auto\"\n\
         cast = { client = 1, server = 1 }\ndemo = [\"client 1\", \"client 1\", \"client 1\"]\n";
     let folder = build_with_protocols("signs", &slides, scenes, &[("log", LOG)], &[]);
-    let hint = "!document.querySelector('.hint').matches('[hidden], .understood')";
-    browser.open(&file_url(&folder, "index.html")).await;
-    browser.wait_for_slide(0).await;
-    browser.eval("(localStorage.clear(), true)").await;
-    browser.open("about:blank").await;
+    let hint = "document.querySelector('.hint').getClientRects().length > 0";
     browser.open(&file_url(&folder, "index.html")).await;
     browser.wait_for_slide(0).await;
     browser.wait_for(hint).await;

@@ -71,7 +71,7 @@ in_engine! { chromium, CHROMIUM:
     free_play::reason_for_a_refusal_stays_at_its_acceptor,
     free_play::long_caption_neither_covers_nor_moves_the_picture,
     free_play::label_of_an_overlap_is_never_above_a_neighbour,
-    hints::hint_appears_once_and_long_lists_have_a_tooltip,
+    hints::hint_opens_the_slide_and_long_lists_have_a_tooltip,
     motion::idle_page_requests_no_timers,
     numbers::changing_a_number_updates_picture_and_result,
     rule_view::view_follows_the_story_as_on_paper,

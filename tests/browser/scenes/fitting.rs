@@ -51,7 +51,7 @@ pub async fn games_and_exercises_leave_the_picture_its_room(browser: &mut Browse
 
 /// Whether the goal and the buttons of the band lie between the rule and the controls.
 const BUTTONS_ARE_FREE: &str = "(([rule, controls]) =>
-    [...document.querySelectorAll('.button-row :is(.goal, output, button)')]
+    [...document.querySelectorAll('.outcome :is(.goal, output, button)')]
         .map((part) => part.getBoundingClientRect())
         .filter((box) => box.height)
         .every((box) => box.bottom <= controls.top + 1
