@@ -316,7 +316,8 @@ impl Bands<'_> {
             scale.card_gap
         };
 
-        let mut gap = for_band_below;
+        // Even where no wire crosses a gap, a detour may have to run along it.
+        let mut gap = for_band_below.max(i32::from(needs.is_inner_gap(index)) * scale.card_gap);
         if needs.has_wires_across(index) {
             let label = needs.gap_label_size(index, font, 1);
             let for_reason = if needs.has_refusals() && needs.busiest_gap(font) == Some(index) {
