@@ -119,20 +119,21 @@ impl Placer<'_> {
         let place = place?;
         let [_, end] = pointer_ends(place.plate.area, *place.pointed_at.first()?, self.font_size);
         let registers = self.picture.registers(actor);
-        let gap_to = |index| {
-            let value = padded_value_rect(self.picture, self.layout, actor, index)?;
-            Some(value.gap_to(Rect::from_point(end)))
-        };
-
+        let value_at = |index| padded_value_rect(self.picture, self.layout, actor, index);
         let own = registers.iter().position(|shown| shown.register == name)?;
-        let nearest = (0..registers.len()).filter_map(gap_to).min()?;
+        let value = value_at(own)?;
+        let others = (0..registers.len()).filter(|index| *index != own);
+        let mut others = others.filter_map(value_at);
+
         // A callout at the side of a row is level with its value. In a table, so are the others.
-        let is_level = |index| {
-            let value = padded_value_rect(self.picture, self.layout, actor, index);
-            value.is_some_and(|value| (value.top()..=value.bottom()).contains(&end.y))
-        };
-        let is_own_row = (0..registers.len()).all(|index| is_level(index) == (index == own));
-        let is_at_another = !is_own_row && nearest < gap_to(own)?;
+        let is_level = |area: Rect| (area.top()..=area.bottom()).contains(&end.y);
+        let is_own_row = is_level(value) && !others.clone().any(is_level);
+        // One above or below a list seems to be about the nearest row, however short its value is.
+        let gap_to = |area: Rect| area.gap_to(Rect::from_point(end));
+        let rise_to = |area: Rect| (area.y - end.y).abs();
+        let is_nearer = |other| gap_to(other) < gap_to(value) || rise_to(other) < rise_to(value);
+        let is_at_another = !is_own_row && others.any(is_nearer);
+
         let words = callout.text.trim_start_matches(['✓', '✕', ' ']);
         let sign = &callout.text[..callout.text.len() - words.len()];
         is_at_another.then(|| format!("{sign}{}: {words}", registers[own].name))
