@@ -34,8 +34,8 @@ fn the_last_paxos_slides_keep_their_size_and_no_wire_touches_a_card() {
     let bank = read_clean_content("bank", &bank_deck());
     let paxos = shared_content("paxos");
     for (deck, name, size) in [
-        (&bank, "large", 21),
-        (&bank, "automatic", 21),
+        (&bank, "large", 17),
+        (&bank, "automatic", 16),
         (paxos, "large", 16),
         (paxos, "automatic", 16),
     ] {
@@ -48,6 +48,19 @@ fn the_last_paxos_slides_keep_their_size_and_no_wire_touches_a_card() {
         assert_eq!(storyboard.value_font_size_px(), size, "{name}");
 
         let arrangement = storyboard.layout(WIDE);
+        // In a window of 1366 by 650 pixels, the picture is 1250 wide.
+        let on_laptop = |units: i32| f64::from(units * 1250) / f64::from(arrangement.size().width);
+        assert!(on_laptop(arrangement.font().value_size) >= 16.5, "{name}");
+        for card in arrangement.cards() {
+            // A tenth of the radius is left for the ring.
+            assert!(on_laptop(2 * card.radius) * 0.9 >= 44.0, "{name}: {card:?}");
+        }
+        let on_phone = storyboard.layout(TALL).size();
+        assert!(
+            on_phone.width == TALL.width && on_phone.height <= 450,
+            "{name}: {on_phone:?}"
+        );
+
         for piece in arrangement
             .connections()
             .iter()
@@ -300,7 +313,7 @@ fn spare_room_goes_to_the_shapes_but_not_to_the_font() {
     let scenes = parse_scenes(
         "[scene.a]\ncast = { guest = 1, cook = 3 }\nregisters.cook = { dish = \"soup\" }\n",
     );
-    let [low, high] = [280, 456].map(|height| {
+    let [low, high] = [340, 456].map(|height| {
         let layout = arrange_neighbours(&scenes, Viewport { height, ..WIDE }).remove(0);
         (layout.font().value_size, layout.cards()[1].radius)
     });
