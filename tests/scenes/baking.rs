@@ -261,5 +261,5 @@ fn spoken_names_are_those_in_the_picture_in_every_layout() {
     files.insert("deck.toml".into(), settings.into());
     let film = read_film(&build_or_panic(&inputs)).expect("it is baked");
     let film = film.to_string();
-    assert!(film.contains("\"Ada (server)") && !film.contains("\"A (server)"));
+    assert!(film.contains("\"Ada, heard 0 (server)\"") && !film.contains("\"A, "));
 }

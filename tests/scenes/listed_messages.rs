@@ -26,7 +26,7 @@ fn all_messages_of_a_sentence_are_numbered_if_their_order_matters() {
         ),
         (
             "'b > a: save', 'b > c: Set-Cookie: sid=9f2c; HttpOnly', 'a: n = 1'",
-            ["1) save", "HttpOnly<", "class=\"underline\""],
+            ["1) save", "HttpOnly<", "class=\"value v0 marked\""],
         ),
     ] {
         let (page, messages) = build(&format!("do = [{steps}]"), "");
