@@ -20,7 +20,17 @@ pub async fn arc_labels_keep_their_arrows_readable(browser: &mut Browser) {
     expect_in_picture(browser, is_past).await;
 
     open_scene(browser, "raft/unchecked", 1).await;
-    let is_beside = "boxes('.layer .capsule')[0]?.right < boxes('.layer .trail')[0]?.left + 5";
+    // The arc is round, so the corner of its bounding box is free.
+    let is_beside = "((label, arc) => {
+      if (!label || !arc) return false;
+      const gaps = Array.from({ length: 51 }, (_, step) => {
+        const { x, y } = arc.getPointAtLength(arc.getTotalLength() * step / 50)
+          .matrixTransform(arc.getScreenCTM());
+        return Math.max(label.left - x, x - label.right, label.top - y, y - label.bottom);
+      });
+      const gap = Math.min(...gaps);
+      return gap > 0 && gap < 25 && label.left < arc.getBoundingClientRect().left;
+    })(boxes('.layer .capsule')[0], document.querySelector('.layer .trail .behind'))";
     expect_in_picture(browser, is_beside).await;
 
     open_scene(browser, "raft/old-entry", 5).await;

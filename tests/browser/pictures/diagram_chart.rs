@@ -1,5 +1,6 @@
 //! Tests that the player draws a chart as the build does, and follows a reader's own run.
 
+use crate::pictures::diagram_bars::built_diagram_script;
 use crate::player::runs::click_actor;
 use serde_json::json;
 use support::browser::decks::{build_with_protocols, file_url};
@@ -28,26 +29,25 @@ chart = { sum = "sum(t in tills: t.total) + 10 * count(receipt under way)", targ
 story = [{ say = "One sells.", do = "till 1: ring_up", until = "rest" }]
 "#;
 
-/// The last wide chart on a page.
-const CHART: &str =
-    "[...document.querySelectorAll(':not(.beside, .tall) > [data-diagram]')].at(-1)";
+/// The chart for a square window.
+const CHART: &str = "document.querySelector('main .beside > [data-diagram]')";
 
 pub async fn chart_follows_the_run(browser: &mut Browser) {
     let slides = "title\tsubtitle\nChart\tHow much?\n";
     let deck = build_with_protocols("chart", slides, SCENES, &[("p", PROTOCOL)], &[]);
     // Only the slide has the word for the axis, which stands in for the curve until it begins.
-    let drawn = format!(
-        "[{CHART}.getAttribute('aria-label'), \
-         [...{CHART}.querySelectorAll('text:not(.chart-time)')] \
-         .map(it => it.textContent).join('').replace(/\\s/g, ''), \
-         {CHART}.querySelector('.chart-area').getAttribute('d')].join()"
-    );
-    browser.open(&file_url(&deck, "print.html")).await;
-    let printed = browser.eval(&drawn).await;
+    let serialize = "((chart) => [chart.getAttribute('aria-label'), \
+        [...chart.querySelectorAll('text:not(.chart-time)')] \
+        .map(it => it.textContent).join('').replace(/\\s/g, ''), \
+        chart.querySelector('.chart-area').getAttribute('d')].join())";
 
     let slide = file_url(&deck, "index.html");
+    browser.set_viewport(1000, 900).await;
     browser.open(&format!("{slide}#beat=1")).await;
-    browser.wait_for(&format!("{drawn} === {printed}")).await;
+    let built = built_diagram_script(SCENES, ("p", PROTOCOL));
+    let built = browser.eval(&format!("{serialize}({built})")).await;
+    let is_same = format!("{serialize}({CHART}) === {built}");
+    browser.wait_for(&is_same).await;
 
     // A number far beyond those of the story still fits.
     browser.open("about:blank").await;

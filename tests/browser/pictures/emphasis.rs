@@ -10,12 +10,11 @@ use std::path::PathBuf;
 use support::browser::decks::{build_with_protocols, slide_url};
 use support::browser::engine::Browser;
 
-/// The replica that gets a request is raised, with its old balance and the arrow of the request.
+/// The replica that gets a request is outlined, with its old balance and the arrow of the request.
 pub async fn sentence_leaves_its_cause_and_its_change(browser: &mut Browser) {
     open_scene(browser, "paxos/broadcast", 2).await;
-    let raised = "[...it.children].map((lift) => lift.matches('.on'))";
-    let raised = map_elements(browser, ".lifts", raised).await;
-    assert_eq!(raised[0], json!([false, false, true, false, false]));
+    let leading = map_elements(browser, ".figure.leads", "it.dataset.actor").await;
+    assert_eq!(leading, json!(["replica 1"]));
     let receding = map_elements(browser, ".figure.recedes", "it.dataset.actor").await;
     assert_eq!(receding, json!([]), "among so few, nobody has to fade");
     assert_eq!(
@@ -92,21 +91,13 @@ pub async fn wires_fade_only_during_a_step(browser: &mut Browser) {
 }
 
 /// The cast of this scene has the learners first, and its protocol has them last.
-pub async fn raised_rows_follow_the_cast(browser: &mut Browser) {
+pub async fn outlines_follow_the_cast(browser: &mut Browser) {
     open_scene(browser, "paxos-without/shared", 5).await;
-    let is_raised = "{
-      const { x, y, width, height } = it.querySelector('.shape').getBoundingClientRect();
-      const [middleX, middleY] = [x + width / 2, y + height / 2];
-      return [...document.querySelectorAll('.lift.on')].map((lift) => lift.getBoundingClientRect())
-        .some((row) => row.left < middleX && middleX < row.right &&
-          row.top < middleY && middleY < row.bottom) ? it.dataset.actor : '';
-    }";
-    let mut raised = map_elements(browser, "main > figure > .stage [data-actor]", is_raised).await;
-    raised
-        .as_array_mut()
-        .expect("it is a list")
-        .retain(|it| it != "");
-    assert_eq!(raised, json!(["proposer 2"]));
+    let leading = map_elements(browser, "main > figure > .stage .leads", "it.dataset.actor").await;
+    assert_eq!(leading, json!(["proposer 2"]));
+    let stroke = "getComputedStyle(it).strokeWidth";
+    let widths = map_elements(browser, "[data-role=proposer] > .boxed", stroke).await;
+    assert_eq!(widths, json!(["1.3px", "2.5px"]));
 }
 
 /// Builds a deck with a story of one sentence, in which a payment and its replies arrive.
@@ -228,7 +219,7 @@ pub async fn wrapped_hebrew_label_ends_on_the_left(browser: &mut Browser) {
         role member\n    copy = valid or empty  \"copy\"\n    \
         round = 1  \"the latest round it knows\"\n    \
         on ask()\n        copy = empty\n        round = 2\n";
-    let scenes = "[scene.a]\nprotocol = \"p\"\ncast = { chair = 1, member = 3 }\n\
+    let scenes = "[scene.a]\nprotocol = \"p\"\ncast = { chair = 1, member = 1 }\n\
         drive = \"auto\"\nstory = [{ say = \"Two.\", do = \"chair 1\", until = \"rest\" }]\n";
     let slides = "title\tsubtitle\tscene\nA\tA slide.\ta\n";
     let deck = build_with_protocols("wrapped-hebrew", slides, scenes, &[("p", protocol)], &[]);
@@ -239,8 +230,8 @@ pub async fn wrapped_hebrew_label_ends_on_the_left(browser: &mut Browser) {
     assert_eq!(are_left, json!([true]));
 }
 
-/// Two short answers leave the picture as high as on a slide without any.
-pub async fn two_answers_take_no_room_from_the_picture(browser: &mut Browser) {
+/// Two short answers stand side by side, and the picture gives up only their height and a gap.
+pub async fn two_answers_take_one_row_from_the_picture(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
     let height = "document.querySelector('main > figure > .stage').getBoundingClientRect().height";
     let mut heights = Vec::new();
@@ -252,7 +243,9 @@ pub async fn two_answers_take_no_room_from_the_picture(browser: &mut Browser) {
         assert_eq!(answers, json!(vec![true; n_answers]));
         heights.push(browser.eval(height).await.as_f64().expect("it is a number"));
     }
-    assert!(heights[1] > heights[0] - 2.0, "{heights:?}");
+    let row = "document.querySelector('.guess > button').getBoundingClientRect().height";
+    let row = browser.eval(row).await.as_f64().expect("it is a number");
+    assert!(heights[1] > heights[0] - row - 10.0, "{heights:?}, {row}");
 }
 
 /// The announcement passes the acceptor on the side that has no names.

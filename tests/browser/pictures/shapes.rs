@@ -169,8 +169,10 @@ pub async fn still_picture_shows_the_messages_that_matter(browser: &mut Browser)
     // The actor that each arrow points at, and whether it has the colour of its sender.
     let arrow = "{
       const head = it.querySelector('.head').getBoundingClientRect();
-      const far = (actor) => ((box) => Math.hypot(box.x - head.x, box.y - head.y))(
-        actor.querySelector('.initial').getBoundingClientRect());
+      const far = (actor) => ((box) => Math.hypot(
+        Math.max(0, box.left - head.right, head.left - box.right),
+        Math.max(0, box.top - head.bottom, head.top - box.bottom)))(
+        actor.querySelector('.area').getBoundingClientRect());
       const actors = [...document.querySelectorAll('[data-actor]')];
       const [line, shape] = [it.querySelector('.behind'), actors[0].querySelector('.shape')];
       const isOwn = getComputedStyle(line).stroke === getComputedStyle(shape).stroke;
@@ -203,10 +205,11 @@ const WALL_CROSSINGS: &str = "(() => {
 })()";
 
 /// A wall stands between the two sides of a partition and nowhere else. An isolated actor has a
-/// ring instead.
+/// dotted edge and a tag instead.
 pub async fn partition_is_a_wall(browser: &mut Browser) {
-    let dashed_rings = "((ring) => ring.display !== 'none' && ring.strokeDasharray !== 'none')\
-        (getComputedStyle(it))";
+    let signs = "[getComputedStyle(it.querySelector('.shape')).strokeDasharray !== 'none', \
+        getComputedStyle(it.querySelector('.tag[data-for=isolated]')).display !== 'none']";
+    let (neither, both) = ([false; 2], [true; 2]);
     for (width, height) in [(1280, 860), (700, 950)] {
         browser.resize_window(width, height).await;
         open_at_beat(browser, deck(), SPLIT, 1).await;
@@ -216,15 +219,15 @@ pub async fn partition_is_a_wall(browser: &mut Browser) {
             "{width}×{height}"
         );
     }
-    let rings = map_elements(browser, ".ring", dashed_rings).await;
-    assert_eq!(rings, json!([false, false, false, false, false]));
+    let shown = map_elements(browser, "[data-actor]", signs).await;
+    assert_eq!(shown, json!(vec![neither; 5]));
     assert!(name_of(browser, "node 2").await.contains("split off"));
     assert!(!name_of(browser, "node 3").await.contains("split off"));
 
     go_to_beat(browser, 3).await;
     assert_eq!(map_elements(browser, ".wall path", "1").await, json!([]));
-    let rings = map_elements(browser, ".ring", dashed_rings).await;
-    assert_eq!(rings, json!([false, false, true, false, false]));
+    let shown = map_elements(browser, "[data-actor]", signs).await;
+    assert_eq!(shown, json!([neither, neither, both, neither, neither]));
 }
 
 /// In a row, a column and a circle, the values that break a claim are marked, joined and named as
@@ -316,7 +319,7 @@ pub async fn shapes_are_visible_with_forced_colours(browser: &mut Browser) {
     assert_eq!(style(browser, "[data-fill] > .chip", "fill").await, colour);
 
     let ink = style(browser, "h1", "color").await;
-    for selector in [".wall path", ".shape", ".lift.on"] {
+    for selector in [".wall path", ".shape", ".leads > .boxed"] {
         let stroke = style(browser, selector, "stroke").await;
         // A mixed colour has another notation.
         let stroke = stroke
