@@ -155,6 +155,7 @@ pub async fn pictures_fit_small_screens(browser: &mut Browser) {
     let (folder, last) = build_casts_deck("screens");
     let screens = quick_or_full(&SCREENS[..2], &SCREENS);
     assert_six_actors_fit_a_phone(browser).await;
+    let mut failures = Vec::new();
     for state in 0..last {
         browser
             .open(&file_url(&folder, &page_file_name(state)))
@@ -163,9 +164,12 @@ pub async fn pictures_fit_small_screens(browser: &mut Browser) {
         for (width, height) in screens {
             browser.set_viewport(*width, *height).await;
             let offences = browser.eval(LAYOUT_PROBLEMS).await;
-            assert_eq!(offences, json!([]), "picture {state} at {width}×{height}");
+            if offences != json!([]) {
+                failures.push(format!("picture {state} at {width}×{height}: {offences}"));
+            }
         }
     }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 /// Checks that the open slide and its controls fit every screen.

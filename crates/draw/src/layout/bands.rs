@@ -368,11 +368,14 @@ impl Bands<'_> {
     /// Returns the room that a visible band needs for its name, headings and arcs.
     fn room_above(&self, index: LaneIndex, block: &Block) -> i32 {
         let font = self.scale.font;
+        let lane = &self.needs.lanes[index];
         if block.form == Form::TableRow {
-            return font.heading_height();
+            // The name is level with the headings. Without any, it keeps its usual gap.
+            let mut figures = lane.figures(block.form, self.scale);
+            let has_headings = lane.is_continued || figures.all(|it| !it.headings.is_empty());
+            return font.heading_height() + i32::from(!has_headings) * self.scale.name_gap();
         }
 
-        let lane = &self.needs.lanes[index];
         let name = lane.name_size(font);
         let room_beside = block.bounds().left() + self.room.width / 2;
         let is_name_beside =
