@@ -42,8 +42,8 @@
       const card = cards.find(({ actor }) => actor.contains(one.text));
       // A label begins at the very edge of an area, and Firefox adds 2 pixels around its letters.
       const slack = card?.actor.querySelector('.area') ? 3 : undefined;
-      // A tag has a background, and may interrupt the border.
-      const reach = (one.bottom - one.top) * 1.2;
+      // A tag may stand just above or below a card that has no room for it.
+      const reach = (one.bottom - one.top) * 1.7;
       const own = card && one.text.closest('.tag') ? { ...card, top: card.top - reach, bottom: card.bottom + reach } : card;
       if (card?.actor.querySelector('.panel, .area') && !one.text.closest('.bubble, .badge') && !within(one, own, slack)) bad.push(`${one.says} leaves its card`);
       // Unless a bracket joins them, the sign of a broken claim sits on the ring of an actor.

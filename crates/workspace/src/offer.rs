@@ -142,7 +142,7 @@ fn describe_rows(current: &[Row], restored: &[Row]) -> Vec<OfferedChange> {
         match (old.get(hidden), new.get(hidden)) {
             (Some(_), None) => add(ChangeKind::Add, old, source, Vec::new()),
             (old_flag, new_flag) if old_flag != new_flag => {
-                add(ChangeKind::Hide, old, source, Vec::new())
+                add(ChangeKind::Hide, old, source, Vec::new());
             }
             _ => {}
         }

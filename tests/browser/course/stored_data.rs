@@ -94,9 +94,9 @@ pub async fn stored_data_of_the_second_format_opens_and_is_cleared(browser: &mut
     browser.wait_for_slide(number_in_raft(19)).await;
     wait_for_homework(browser, "4 moves").await;
     for selector in [
-        r#"[data-actor="server 1"][aria-label*="log 1:"]"#,
-        r#"[data-actor="server 2"][aria-label*="log 1:"]"#,
-        r#"[data-actor="server 2"][aria-label*="leader, term 1"]"#,
+        r#"[data-actor="server 1"][aria-label*="log 1)"]"#,
+        r#"[data-actor="server 2"][aria-label*="log 1)"]"#,
+        r#"[data-actor="server 2"][aria-label*="is leader, term 1"]"#,
         r#"[data-message=request_vote][data-to="server 3"][data-click=deliver]"#,
     ] {
         let is_shown = format!("!!document.querySelector('{selector}')");

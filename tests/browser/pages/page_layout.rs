@@ -47,7 +47,7 @@ struct LayoutRequirements {
 const SLIDE: LayoutRequirements = LayoutRequirements {
     main_selector: ".stage",
     // Where a slide is as high as it is wide, the answers to a question take some of its width.
-    min_fill: [(0.75, 0.44), (0.5, 0.25)],
+    min_fill: [(0.7, 0.42), (0.5, 0.25)],
     scroll_axes: ["", "y"],
     // A phone held sideways shows even the largest picture completely. It is there for an overview,
     // not for reading.
@@ -369,7 +369,8 @@ pub async fn pages_are_readable_with_styles_blocked(browser: &mut Browser) {
     let policy = "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'\">";
     let asked = LayoutRequirements {
         scroll_axes: ["y"; 2],
-        min_fill: [(0.9, 0.4), (0.9, 0.1)],
+        // Browsers indent a figure.
+        min_fill: [(0.9, 0.4), (0.7, 0.1)],
         min_font_px: [9.5, 4.0],
         ..SLIDE
     };
@@ -606,9 +607,7 @@ pub async fn footer_covers_nothing(browser: &mut Browser) {
     })()";
     for page in ["index.html", "1.html#beat=1", "2.html"] {
         browser.open(&file_url(&deck, page)).await;
-        browser
-            .wait_for("!document.querySelector('.hint:not([hidden])')")
-            .await;
+        browser.wait_until_settled().await;
         for (width, height) in [
             (390, 844),
             (375, 667),

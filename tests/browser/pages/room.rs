@@ -38,13 +38,14 @@ pub async fn long_title_fits_the_cover(browser: &mut Browser) {
 /// An ending covers no actor, and the answers stay in view above a picture that scrolls.
 pub async fn phone_shows_actors_at_an_ending_and_all_answers(browser: &mut Browser) {
     browser.set_viewport(390, 664).await;
-    open(browser, browser.bank_deck_dir(), 23).await;
+    let paxos = lesson_output_dir("paxos", browser.needs_error_listener());
+    open(browser, &paxos, 23).await;
     for actor in ["client 1", "acceptor 1", "acceptor 2"] {
         click_actor(browser, actor).await;
     }
     seek_to_end(browser).await;
-    let is_uncovered = "(([first, picture, text]) => first.top > -1 && picture.bottom < text?.top + 2)(
-        ['[data-actor]', '.stage', '.ended'].map((part) => document.querySelector(part)?.getBoundingClientRect()))";
+    let is_uncovered = "(([first, last, text]) => first.top > -1 && last.bottom < text?.top + 2)(
+        ['[data-actor]', '[data-role=learner] .boxed', '.ended'].map((part) => document.querySelector(part)?.getBoundingClientRect()))";
     browser.wait_for(is_uncovered).await;
     browser
         .wait_for(&are_in_view("[role=status], .offers button"))
@@ -104,7 +105,7 @@ pub async fn long_caption_scrolls_with_the_page(browser: &mut Browser) {
     for _ in 0..200 {
         if browser.eval(has_moved_on).await == true {
             return browser
-                .wait_for(&are_in_view("[role=status], .stage"))
+                .wait_for(&are_in_view("[role=status], [data-actor] .shape"))
                 .await;
         }
         browser.press_keys(&page_down).await;
@@ -134,8 +135,8 @@ pub async fn neither_a_tap_nor_a_step_scrolls_against_the_reader(browser: &mut B
             })";
             browser.eval(scroll).await;
         }
-        browser.eval("location.hash = '#beat=99'").await;
-        browser.find_element(".under.ended").await;
+        browser.eval("location.hash = '#beat=5'").await;
+        browser.find_element(".under.running").await;
         if !has_scrolled {
             browser.wait_for("scrollY > 5").await;
         }
@@ -145,9 +146,9 @@ pub async fn neither_a_tap_nor_a_step_scrolls_against_the_reader(browser: &mut B
     assert_eq!(positions[1], 5);
 }
 
-/// The answers, the verdict, the learners and the instruction are in view, and nothing lies above them.
+/// The answers, the verdict, the learners and the hint are in view, and nothing lies above them.
 pub async fn phone_shows_all_of_a_paxos_slide(browser: &mut Browser) {
-    let deck = browser.bank_deck_dir();
+    let deck = &lesson_output_dir("paxos", browser.needs_error_listener());
     // A phone's scroll bar takes no room.
     let hide = "Emulation.setScrollbarsHidden";
     browser
@@ -158,26 +159,27 @@ pub async fn phone_shows_all_of_a_paxos_slide(browser: &mut Browser) {
         browser.open("about:blank").await;
         browser.set_viewport(width, height).await;
         for state in [4, 5] {
-            open(browser, deck, state).await;
+            open(browser, browser.bank_deck_dir(), state).await;
             browser.wait_for(&are_in_view(".guess button")).await;
         }
-        if height > width {
-            seek_to_end(browser).await;
-            browser.wait_for(&are_in_view(".judged")).await;
+        // On its side, a phone is too low for the large cluster, which then follows its steps.
+        if width > height {
+            continue;
         }
+        seek_to_end(browser).await;
+        browser.wait_for(&are_in_view(".judged")).await;
 
         open(browser, deck, 23).await;
         browser.stop_clock().await;
         browser
-            .wait_for(&are_in_view(".stage [data-actor] .boxed, .caption small"))
+            .wait_for(&are_in_view(".stage [data-actor] .boxed, .hint"))
             .await;
         for client in ["client 1", "client 2"] {
             click_actor(browser, client).await;
         }
         for _ in 0..6 {
             browser.advance_clock(2500).await;
-            let parts = "main > figure > .stage [data-role=learner] .boxed, [role=status], \
-                .instruction small";
+            let parts = "main > figure > .stage [data-role=learner] .boxed, [role=status]";
             browser.wait_for(&are_in_view(parts)).await;
         }
     }

@@ -320,15 +320,15 @@ pub async fn isolated_actor_is_marked_until_healed(browser: &mut Browser) {
     browser
         .wait_for(&format!("{server}.matches('.isolated')"))
         .await;
-    let ring = format!("getComputedStyle({server}.querySelector('.ring')).strokeDasharray");
-    assert_ne!(browser.eval(&ring).await, json!("none"));
+    let outline = format!("getComputedStyle({server}.querySelector('.shape')).strokeDasharray");
+    assert_ne!(browser.eval(&outline).await, json!("none"));
     let label = browser
         .eval(&format!("{server}.getAttribute('aria-label')"))
         .await;
     assert!(
         label
             .as_str()
-            .is_some_and(|label| label.contains(", isolated")),
+            .is_some_and(|label| label.contains("isolated")),
         "{label}"
     );
     seek_to_end(browser).await;
@@ -365,7 +365,7 @@ pub async fn isolated_actor_is_marked_until_healed(browser: &mut Browser) {
     browser
         .wait_for(&format!("!{server}.matches('.isolated')"))
         .await;
-    assert_eq!(browser.eval(&ring).await, json!("none"));
+    assert_eq!(browser.eval(&outline).await, json!("none"));
 }
 
 /// The demo and a run of clicks both stop with a message when two clients hold the lock. After

@@ -171,7 +171,7 @@ pub async fn long_caption_leaves_room_beside_panels_and_in_frames(browser: &mut 
         drive = \"auto\"\nbudget = { states = 200, orders = 5 }\n";
     let protocol = include_str!("../../kept/bank/content/protocols/single.protocol");
     let folder = build_with_protocols(
-        "long-caption",
+        "caption-and-panels",
         &slides,
         scenes,
         &[("single", protocol)],
@@ -181,7 +181,7 @@ pub async fn long_caption_leaves_room_beside_panels_and_in_frames(browser: &mut 
         const boxOf = (it) => document.querySelector(it).getBoundingClientRect();
         const button = boxOf('[data-offer=explain]');
         return button.height > 0 && button.bottom <= boxOf('.controls').top &&
-            document.scrollingElement.scrollHeight <= innerHeight + 1;
+            boxOf('.stage').top >= 0 && boxOf('.stage').bottom <= boxOf('.under').top;
     })()";
     let height_of = |it| format!("document.querySelector('{it}').getBoundingClientRect().height");
     let [picture, text] = ["svg.stage", ".under"].map(height_of);

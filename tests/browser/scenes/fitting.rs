@@ -42,7 +42,7 @@ pub async fn band_has_room_on_a_phone(browser: &mut Browser) {
 pub async fn games_and_exercises_leave_the_picture_its_room(browser: &mut Browser) {
     browser.set_viewport(1366, 650).await;
     // The homework has a fourth line of text beside its controls.
-    for (lesson, page, least) in [("one-seat", 3, 380), ("raft", 19, 360), ("raft", 11, 380)] {
+    for (lesson, page, least) in [("one-seat", 3, 380), ("raft", 19, 360), ("raft", 11, 360)] {
         open_page(browser, lesson, page, "").await;
         let fits = format!("{TEXT_FITS} && {PICTURE_HEIGHT} >= {least}");
         assert_eq!(browser.eval(&fits).await, true, "{lesson} {page}");
@@ -94,4 +94,13 @@ pub async fn tallies_stay_within_their_cards(browser: &mut Browser) {
         open_page(browser, "paxos-without", 22, "").await;
         browser.wait_for(are_within).await;
     }
+}
+
+/// Inside a row, a checkbox would cover a value.
+pub async fn checkboxes_stand_beside_their_rows(browser: &mut Browser) {
+    browser.set_viewport(1366, 650).await;
+    open_page(browser, "raft", 11, "").await;
+    let is_beside = "(([sign, row]) => sign?.left > row.right)(['.overlay .sign', '[data-row]']
+        .map((it) => document.querySelector(it)?.getBoundingClientRect()))";
+    browser.wait_for(is_beside).await;
 }

@@ -16,6 +16,7 @@ in_engine! { chromium, CHROMIUM:
     exercises::values_are_typed_on_time_lines,
     fitting::band_has_room_on_a_phone,
     fitting::games_and_exercises_leave_the_picture_its_room,
+    fitting::checkboxes_stand_beside_their_rows,
     fitting::open_rule_leaves_hand_in_in_view,
     fitting::games_are_no_wider_than_a_phone,
     fitting::tallies_stay_within_their_cards,

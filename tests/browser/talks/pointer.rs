@@ -10,7 +10,7 @@ use support::browser::decks::{build_test_deck, file_url};
 use support::browser::engine::Browser;
 
 /// The dot and the strokes.
-const MARKS: &str = "[...document.querySelectorAll('main > figure > svg[style] > path')]";
+const MARKS: &str = "[...document.querySelectorAll('main > svg[style] > path')]";
 
 fn build_deck(name: &str) -> PathBuf {
     let text = "Enough words to fill more than a line of the slide, so that it wraps differently \
@@ -47,7 +47,7 @@ async fn draw_on_target(browser: &Browser) {
 }
 
 async fn wait_for_pen(browser: &Browser, is_in_use: bool) {
-    let events = "document.querySelector('main > figure > svg[style]')?.style.pointerEvents";
+    let events = "document.querySelector('main > svg[style]')?.style.pointerEvents";
     let condition = format!("({events} === 'auto') === {is_in_use}");
     browser.wait_for(&condition).await;
 }

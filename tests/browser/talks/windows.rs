@@ -690,24 +690,21 @@ pub async fn audience_sees_the_end_of_a_long_slide(browser: &mut Browser) {
     }
     talk.wait_for_beat(2, 0).await;
 
-    for (slide, scrolled, after) in [(2, "html", (3, 0)), (3, ".said", (3, 1))] {
-        let hidden = format!(
-            "((box) => Math.round(box.scrollHeight - box.clientHeight - box.scrollTop))(
-                document.querySelector('{scrolled}'))"
-        );
+    let hidden = "((page) => Math.round(page.scrollHeight - page.clientHeight - page.scrollTop))(
+        document.scrollingElement)";
+    for (slide, after) in [(2, (3, 0)), (3, (3, 1))] {
         let is_at_end = |hidden: &Value| hidden.as_i64().is_some_and(|pixels| pixels <= 3);
 
-        let mut left = talk.eval_in_frame(&talk.audience, &hidden).await;
+        let mut left = talk.eval_in_frame(&talk.audience, hidden).await;
         assert!(!is_at_end(&left), "slide {slide} is too short");
         while !is_at_end(&left) {
             talk.press_key(&talk.presenter, "ArrowRight").await;
             left = talk
-                .wait_in_frame(&talk.audience, &hidden, |now| *now != left)
+                .wait_in_frame(&talk.audience, hidden, |now| *now != left)
                 .await;
             talk.wait_for_beat(slide, 0).await;
         }
-        talk.wait_in_frame(&talk.presenter, &hidden, is_at_end)
-            .await;
+        talk.wait_in_frame(&talk.presenter, hidden, is_at_end).await;
         talk.press_key(&talk.presenter, "PageDown").await;
         talk.wait_for_beat(after.0, after.1).await;
     }

@@ -151,10 +151,14 @@ impl<'a> SlotFinder<'a> {
 
     /// Finds the slot beside an actor for the two lines that say why it has refused a message.
     pub fn find_reason_at(&self, actor: Actor) -> Option<Rect> {
-        let layout = self.placer.layout;
+        let Placer {
+            picture, layout, ..
+        } = self.placer;
         let size = REFUSAL_SIZE_PERCENT.at(layout.font().tag_font_size());
-        self.placer
-            .find_area_near(size, layout.actor_rect_without_bubble(actor))
+        let card = layout.actor_rect_without_bubble(actor);
+        // On a phone, the only free side may be that of the tag.
+        let with_tag = reserved_tag(picture, layout, actor).map_or(card, |tag| card.union(tag));
+        self.placer.find_area_near(size, with_tag)
     }
 
     /// Finds the slots in which messages wait at each actor. All of a role have equally many, which
@@ -181,6 +185,13 @@ impl<'a> SlotFinder<'a> {
     }
 }
 
+/// Returns the place of the widest tag that an actor may get.
+fn reserved_tag(picture: &Picture, layout: &Layout, actor: Actor) -> Option<Rect> {
+    let width_percent = state_tag::reserved_width_percent(picture, actor.role);
+    let tag = state_tag::tag_rect(layout.card(actor), width_percent, layout.font());
+    (tag.width > 0).then(|| tag.shifted(layout.actor_centre(actor)))
+}
+
 /// Reserves the room for the widest tag and the widest values that an actor may get.
 fn reserve_for_actor(picture: &Picture, layout: &Layout, actor: Actor, occupied: &mut Occupied) {
     let card = layout.card(actor);
@@ -189,9 +200,7 @@ fn reserve_for_actor(picture: &Picture, layout: &Layout, actor: Actor, occupied:
     }
     let centre = layout.actor_centre(actor);
 
-    let tag_width_percent = state_tag::reserved_width_percent(picture, actor.role);
-    let tag = state_tag::tag_rect(card, tag_width_percent, layout.font()).shifted(centre);
-    if tag.width > 0 {
+    if let Some(tag) = reserved_tag(picture, layout, actor) {
         occupied.add(text_rect(tag.centre(), tag.size()), ItemKind::Text, "");
     }
 
