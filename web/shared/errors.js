@@ -12,7 +12,7 @@ export function rejection(message) {
   const problem = {
     message, remedy: null, is_warning: false, file: null, line: null, row: null, setting: [],
     can_accept: false, slide: null, replacement: null, counterexample: null, details: "",
-    sentence: null,
+    sentence: null, other_scene: null,
   };
   return { type: "error", error: { kind: "rejected", problems: [problem] } };
 }

@@ -14,11 +14,15 @@ const LAST_RESORTS = ["without-results", "only-last", "smaller", "smallest"];
  */
 export function foldRule(card) {
   card.classList.remove(...STEPS, ...LAST_RESORTS);
+  // A scroll bar makes the lines wrap, so a rule that has had one may never lose it.
+  card.style.overflowY = "hidden";
+  const fits = () => card.scrollHeight <= card.clientHeight + 1;
   const taken = [];
   for (const step of [...STEPS, ...LAST_RESORTS]) {
-    if (card.scrollHeight <= card.clientHeight + 1) break;
+    if (fits()) break;
     card.classList.add(step);
     taken.push(step);
   }
+  if (!fits()) card.style.overflowY = "";
   return taken.includes("small");
 }

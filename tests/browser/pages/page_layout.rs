@@ -154,9 +154,15 @@ pub async fn slides_fit_every_screen(browser: &mut Browser) {
         assert_layout(browser, page, asked).await;
     }
     open_slide_in(browser, browser.bank_deck_dir(), 23, "").await;
+    // Beside a panel, eleven cards rather scroll than become illegible.
+    let legible = LayoutRequirements {
+        scroll_axes: ["y"; 2],
+        min_font_px: [9.5, EXPLORED.min_font_px[1]],
+        ..EXPLORED
+    };
     for tab in ["more", "steps", "lanes", "code"] {
         select_tab(browser, tab).await;
-        assert_layout(browser, &format!("23.html with its {tab}"), EXPLORED).await;
+        assert_layout(browser, &format!("23.html with its {tab}"), legible).await;
     }
     open_large_slide(browser, 22, "").await;
     select_tab(browser, "endings").await;

@@ -37,6 +37,7 @@ pub async fn long_title_fits_the_cover(browser: &mut Browser) {
 
 /// An ending covers no actor, and the answers stay in view above a picture that scrolls.
 pub async fn phone_shows_actors_at_an_ending_and_all_answers(browser: &mut Browser) {
+    hide_scroll_bars(browser, true).await;
     browser.set_viewport(390, 664).await;
     let paxos = lesson_output_dir("paxos", browser.needs_error_listener());
     open(browser, &paxos, 23).await;
@@ -55,6 +56,7 @@ pub async fn phone_shows_actors_at_an_ending_and_all_answers(browser: &mut Brows
     browser.set_viewport(390, 560).await;
     open(browser, browser.bank_deck_dir(), 5).await;
     browser.wait_for(&are_in_view(".guess button")).await;
+    hide_scroll_bars(browser, false).await;
 }
 
 /// A caption that is too long makes the page longer. The sentence and its buttons are in view, and
@@ -149,11 +151,7 @@ pub async fn neither_a_tap_nor_a_step_scrolls_against_the_reader(browser: &mut B
 /// The answers, the verdict, the learners and the hint are in view, and nothing lies above them.
 pub async fn phone_shows_all_of_a_paxos_slide(browser: &mut Browser) {
     let deck = &lesson_output_dir("paxos", browser.needs_error_listener());
-    // A phone's scroll bar takes no room.
-    let hide = "Emulation.setScrollbarsHidden";
-    browser
-        .send_cdp_command(hide, json!({ "hidden": true }))
-        .await;
+    hide_scroll_bars(browser, true).await;
     for (width, height) in [(390, 664), (844, 390)] {
         // This waits for a frame, which never comes while the clock stands still.
         browser.open("about:blank").await;
@@ -183,8 +181,14 @@ pub async fn phone_shows_all_of_a_paxos_slide(browser: &mut Browser) {
             browser.wait_for(&are_in_view(parts)).await;
         }
     }
+    hide_scroll_bars(browser, false).await;
+}
+
+/// A phone's scroll bar takes no room.
+async fn hide_scroll_bars(browser: &Browser, is_hidden: bool) {
+    let command = "Emulation.setScrollbarsHidden";
     browser
-        .send_cdp_command(hide, json!({ "hidden": false }))
+        .send_cdp_command(command, json!({ "hidden": is_hidden }))
         .await;
 }
 

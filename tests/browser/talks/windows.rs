@@ -632,7 +632,7 @@ pub async fn keys_move_both_windows_by_one_beat(browser: &mut Browser) {
 /// long caption.
 async fn start_talk_with_long_texts<'b>(browser: &'b Browser, deck_name: &str) -> Talk<'b> {
     let list = "- A point<br>".repeat(60);
-    let words = "The client asks, and then it waits. ".repeat(80);
+    let words = "The client asks, and then it waits. ".repeat(160);
     let rows = ["Text", "Text", &list, &words, "Text"]
         .into_iter()
         .zip(0..)
