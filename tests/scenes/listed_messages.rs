@@ -73,7 +73,7 @@ fn errors_do_not_mention_the_generated_protocol() {
 #[test]
 fn readers_are_not_asked_to_click() {
     let (page, _) = build("do = 'a > b: hello'", "");
-    assert!(page.contains("hello") && page.contains(">Press → to continue.</p>"));
+    assert!(page.contains("hello") && page.contains(">Press → to begin.</p>"));
 }
 
 #[test]

@@ -46,7 +46,8 @@ pub async fn phone_shows_actors_at_an_ending_and_all_answers(browser: &mut Brows
     }
     seek_to_end(browser).await;
     let is_uncovered = "(([first, last, text]) => first.top > -1 && last.bottom < text?.top + 2)(
-        ['[data-actor]', '[data-role=learner] .boxed', '.ended'].map((part) => document.querySelector(part)?.getBoundingClientRect()))";
+        ['[data-actor]', '[data-role=learner] .boxed', '.ended']
+            .map((part) => document.querySelector(part)?.getBoundingClientRect()))";
     browser.wait_for(is_uncovered).await;
     browser
         .wait_for(&are_in_view("[role=status], .offers button"))

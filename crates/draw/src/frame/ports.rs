@@ -22,8 +22,8 @@ use crate::number::{Percent, count_to_i32};
 use scene::appearance::flight::{Flight, FlightStatus, Weight};
 use scene::cast::Actor;
 
-/// The distance between two ends at which slanted arrowheads are still apart, in percent of the font
-/// size.
+/// The distance between two ends at which slanted arrowheads are still apart, in percent of the
+/// font size.
 const PITCH_PERCENT: Percent = Percent(130);
 
 impl Placer<'_> {
@@ -101,8 +101,8 @@ impl Placer<'_> {
         Some(ORIGIN.moved(along, place - position(port)))
     }
 
-    /// Returns whether a wire can end at this point of an actor's border. At a bare shape, it has to
-    /// aim at the middle.
+    /// Returns whether a wire can end at this point of an actor's border. At a bare shape, it has
+    /// to aim at the middle.
     fn can_follow(&self, actor: Actor, place: Point) -> bool {
         let card = self.layout.card(actor);
         let is_bare = card.is_shape && card.slots.is_empty() && !card.has_border;

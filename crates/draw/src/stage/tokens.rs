@@ -176,7 +176,8 @@ impl TokenPainter<'_> {
                 .filter(|it| it.arrow.is_some())
                 .map(|it| it.wire),
         );
-        // Of their copies, the first gets the label, so those whose label covers an arrow come late.
+        // Of their copies, the first gets the label, so those whose label covers an arrow come
+        // late.
         order.sort_by_key(|index| {
             let is_clear = self
                 .find_clear_percent(tokens[*index].wire, &arrows)

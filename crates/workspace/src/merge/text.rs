@@ -152,8 +152,8 @@ impl Place<'_> {
             return Overlap::None;
         }
 
-        // A passage that one side has removed, and the other has changed, stays whole. Its new words
-        // alone would make no sense, and could break a file.
+        // A passage that one side has removed, and the other has changed, stays whole. Its new
+        // words alone would make no sense, and could break a file.
         let is_within = |one: &Range<usize>, other: &Range<usize>| {
             one.start < other.end && other.start < one.end
         };

@@ -64,7 +64,8 @@ impl Builder<'_> {
         }
     }
 
-    /// Returns a narrower row, with the tag below the first values, and without room for old values.
+    /// Returns a narrower row, with the tag below the first values, and without room for old
+    /// values.
     pub(super) fn dense_row(self) -> Parts {
         let scale = self.scale;
         let inset = self.inset();

@@ -199,7 +199,8 @@ impl BandTexts<'_> {
         if !play.controls().is_guided && !play.is_scripted() {
             let any_sentence = Band::default().with_text(window.n_sentence_lines * LINE_PERCENT);
             moments.push(any_sentence);
-            // On a phone, an ending pushes the caption down instead, which leaves the picture alone.
+            // On a phone, an ending pushes the caption down instead, which leaves the picture
+            // alone.
             if window.index != TALL_WINDOW.index || !self.has_caption_room {
                 let column = column.narrowed(i32::from(is_wide && game_width == 0) * OUTCOME_WIDTH);
                 let endings = measure_endings(play, column).chain([any_sentence]);

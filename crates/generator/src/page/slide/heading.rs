@@ -92,8 +92,8 @@ impl PageRenderer<'_> {
     }
 
     /// Whether a slide says what can be clicked. Each one on which messages can be clicked does. If
-    /// the caption has no instruction of its own, so does each whose caption leaves the place of the
-    /// sentence empty, and the first one with rings.
+    /// the caption has no instruction of its own, so does each whose caption leaves the place of
+    /// the sentence empty, and the first one with rings.
     pub(super) fn shows_hint(&self, index: usize) -> bool {
         let play_at = |index: usize| {
             let scene = self.scenes[index].filter(|scene| scene.parsed.exercise().is_none());
