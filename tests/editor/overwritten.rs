@@ -144,6 +144,9 @@ fn edits_are_put_back_beside_all_newer_words() {
             assert_eq!(rows, format!("{restored}/Four,d"), "{name}");
             save(&mut workspace, &json!({ "do": "undo" }));
             assert_eq!(read_rows(&mut workspace), overwritten);
+            assert_eq!(read_offers(&mut workspace), [offer], "{name}");
+            save(&mut workspace, &json!({ "do": "redo" }));
+            assert_eq!(read_outline(&mut workspace)["overwritten"], json!([]));
         }
     }
 }
@@ -230,17 +233,37 @@ fn an_overwritten_line_is_put_back_without_the_next_one() {
     assert_eq!(read_all(&workspace)["deck.toml"], expected);
 }
 
-#[test]
-fn a_deleted_slide_that_stays_gets_its_scene_back() {
-    let mut workspace = make_workspace(&sample_files());
-    let before = read_all(&workspace);
-    let outline = read_outline(&mut workspace);
+/// Deletes the last slide that has a scene, and with it the scene.
+fn delete_slide_with_scene(workspace: &mut Workspace) {
+    let before = read_all(workspace);
+    let outline = read_outline(workspace);
     let slide = list(&outline["slides"]).rfind(|slide| slide["scene"].is_string());
     let slide = slide.expect("a slide has a scene");
     let (row, name) = (&slide["row"], &slide["name"]);
     let request = json!({ "do": "change_slide", "row": row, "name": name, "action": "remove" });
-    save(&mut workspace, &request);
-    assert_ne!(read_all(&workspace)["scenes.toml"], before["scenes.toml"]);
+    save(workspace, &request);
+    assert_ne!(read_all(workspace)["scenes.toml"], before["scenes.toml"]);
+}
+
+#[test]
+fn a_deleted_slide_that_is_only_hidden_gets_its_scene_back() {
+    let mut workspace = make_workspace(&sample_files());
+    let before = read_all(&workspace);
+    delete_slide_with_scene(&mut workspace);
+
+    let theirs = before["slides.csv"].replace("A caption", "A new caption");
+    save_outside(&mut workspace, "slides.csv", theirs.into_bytes());
+    put_back(&mut workspace);
+    let after = read_all(&workspace);
+    assert!(after["slides.csv"].contains("hidden"), "{after:?}");
+    assert_eq!(after["scenes.toml"], before["scenes.toml"]);
+}
+
+#[test]
+fn a_deleted_slide_that_stays_gets_its_scene_back() {
+    let mut workspace = make_workspace(&sample_files());
+    let before = read_all(&workspace);
+    delete_slide_with_scene(&mut workspace);
 
     let older_copy = before["slides.csv"].clone().into_bytes();
     save_outside(&mut workspace, "slides.csv", older_copy);

@@ -46,14 +46,18 @@ export function keepOffers({ deck }) {
 /** @type {(editor: Editor) => Entry[]} */
 export function describeOffers(editor) {
   const { deck } = editor;
-  const open = kept.open.map(({ id, file, changes }) => ({
+  // A later save gives an offer a new id, but an entry that looks the same is not drawn again.
+  /** @type {(file: string, action: "restore_overwritten" | "discard_overwritten") => unknown} */
+  const answer = (file, action) =>
+    deck.edit(() => ({ do: action, id: kept.open.find((it) => it.file === file)?.id ?? 0 }));
+  const open = kept.open.map(({ file, changes }) => ({
     message: describeLoss({ file, changes }),
     changes: changes.map((change) => summarize(deck.slides, change)),
     note: "Putting them back keeps all newer words. If both have changed the same words, " +
       "you get both versions, with a slash between them.",
     fixes: [
-      { label: "Put it back", run: () => deck.edit(() => ({ do: "restore_overwritten", id })) },
-      { label: "Leave it out", run: () => deck.edit(() => ({ do: "discard_overwritten", id })) },
+      { label: "Put it back", run: () => answer(file, "restore_overwritten") },
+      { label: "Leave it out", run: () => answer(file, "discard_overwritten") },
     ],
   }));
   return [...open, ...kept.forgotten.map((offer) => describeForgottenOffer(editor, offer))];

@@ -12,7 +12,7 @@ const SUBJECTS = [
   [/.*column more$/, "“More” on this slide"],
   [/.*column (\w+)$/, "the $1 of this slide"],
   [/^(scenes\.toml|scene\.).*/, "the picture or the story of this slide"],
-  [/.*\.(tsv|csv|xls[xm]|ods)$/, "the list of slides"],
+  [/.*\.(tsv|csv|xls[xm]|ods)$/, "the slides"],
   [/.*\.(avif|gif|jpe?g|png|svg|webp)$/, "the images"],
   [/^(deck\.toml.*|[\w.-]+(, [\w.-]+)*)$/, "the settings of the deck"],
 ];

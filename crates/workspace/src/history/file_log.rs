@@ -43,7 +43,7 @@ struct Version {
 }
 
 /// The last save of another program, which lacks some edits.
-struct Loss {
+pub(super) struct Loss {
     id: u32,
     saved: Vec<u8>,
     /// The same with those edits.
@@ -66,6 +66,16 @@ impl FileLog {
     /// Returns the identifier of the offer, if there is one, and the file as it would be with it.
     pub fn offer(&self) -> Option<(u32, &[u8])> {
         self.loss.as_ref().map(|loss| (loss.id, &loss.restored[..]))
+    }
+
+    /// Ends the offer, which the author has accepted, and returns it for [`FileLog::reopen`].
+    pub(super) fn put_back(&mut self) -> Option<Arc<Loss>> {
+        self.loss.take()
+    }
+
+    /// Offers the same edits again, unless there is a newer offer.
+    pub(super) fn reopen(&mut self, loss: &Arc<Loss>) {
+        self.loss.get_or_insert_with(|| loss.clone());
     }
 
     /// Ends the offer. The next saves of the same program do not bring it up again.

@@ -10,7 +10,7 @@ mod file_log;
 mod overwritten;
 
 use crate::error::EditError;
-use crate::history::file_log::FileLog;
+use crate::history::file_log::{FileLog, Loss};
 use crate::merge::FileMerger;
 use crate::merge::text::{Overlap, Versions};
 use crate::outline::HistoryStatus;
@@ -46,6 +46,8 @@ struct Entry {
     changes: Vec<FileChange>,
     /// The [`hash_deck`] after these changes.
     deck_hash: u64,
+    /// The offer that the edit has put back, with the name of its file. Undo opens it again.
+    offer: Option<(String, Arc<Loss>)>,
 }
 
 impl History {
@@ -88,6 +90,7 @@ impl History {
             label,
             changes,
             deck_hash: hash_deck(deck),
+            offer: None,
         }));
         self.redo_stack.clear();
     }
@@ -170,9 +173,15 @@ impl History {
             label: entry.label.clone(),
             changes: transaction.commit(write)?,
             deck_hash: hash_deck(deck),
+            offer: entry.offer.clone(),
         });
         from.pop();
         to.push(reverted.clone());
+        if let (Direction::Undo, Some((name, loss))) = (direction, &entry.offer)
+            && let Some(log) = self.logs.get_mut(name)
+        {
+            log.reopen(loss);
+        }
         self.log_edit(&reverted.changes, &deck.content, None);
         self.open_group = None;
         Ok(entry.label.clone())

@@ -13,6 +13,7 @@ use crate::offer::{Answer, Offer, describe_changes};
 use crate::transaction::{FileChange, SaveChanges, Transaction};
 use deck::image::has_image_extension;
 use generator::site::{Folder, Inputs};
+use std::sync::Arc;
 
 impl History {
     /// Adds the files that an edit has changed to their logs.
@@ -79,22 +80,35 @@ impl History {
         });
         let (name, restored) = offered
             .ok_or_else(|| EditError::from_message("the file has just changed; try again"))?;
-        let files = match answer {
-            Answer::PutBack => vec![(name.clone(), Some(restored).filter(|file| !file.is_empty()))],
-            Answer::LeaveOut => self.restore_scenes_of_returned_slides(&name, &deck.content),
-        };
 
         let mut transaction = Transaction::new(deck);
-        for (name, bytes) in files {
-            transaction.overwrite_file(&name, bytes);
+        if let Answer::PutBack = answer {
+            transaction.overwrite_file(&name, Some(restored).filter(|file| !file.is_empty()));
+        }
+        // Whatever the answer, a slide that stays needs its scene, even if it is hidden.
+        for table in self.logs.keys() {
+            let content = &transaction.inputs().content;
+            for (name, bytes) in self.restore_scenes_of_returned_slides(table, content) {
+                transaction.overwrite_file(&name, bytes);
+            }
         }
         let changes = transaction.commit(write)?;
-        if let (Answer::LeaveOut, Some(log)) = (answer, self.logs.get_mut(&name)) {
-            log.leave_out();
-        }
+
+        let log = self.logs.get_mut(&name).expect("the offer is from it");
+        let loss = match answer {
+            Answer::PutBack => log.put_back(),
+            Answer::LeaveOut => {
+                log.leave_out();
+                None
+            }
+        };
         let changed = changes.first().map_or(&name, |change| &change.name);
         let label = deck.content.display_name(changed).to_string();
+        let has_changes = !changes.is_empty();
         self.record_edit(label.clone(), changes, deck, None);
+        if has_changes && let Some(entry) = self.undo_stack.last_mut().and_then(Arc::get_mut) {
+            entry.offer = loss.map(|loss| (name, loss));
+        }
         Ok(label)
     }
 

@@ -163,7 +163,7 @@ impl Place<'_> {
             } else {
                 &self.own
             };
-            self.write_one_side(base, changed, output);
+            append(output, &self.read_side(base, changed));
             return Overlap::SamePlace;
         }
 
@@ -183,6 +183,7 @@ impl Place<'_> {
         }
 
         if self.has_pair(|own, other| own.start.max(other.start) < own.end.min(other.end)) {
+            let [own, other] = [&self.own, &self.others].map(|side| self.read_side(base, side));
             return write_versions(output, &own, &other);
         }
         // What one side has added to a line comes before the line that the other has added.
@@ -201,8 +202,8 @@ impl Place<'_> {
         }
     }
 
-    /// Appends the whole place as the side with these differences has it.
-    fn write_one_side(&self, base: &str, differences: &[Difference<'_>], output: &mut String) {
+    /// Returns the whole place as the side with these differences has it.
+    fn read_side(&self, base: &str, differences: &[Difference<'_>]) -> String {
         let ranges = || {
             self.own
                 .iter()
@@ -210,15 +211,15 @@ impl Place<'_> {
                 .map(|change| &change.range)
         };
         let mut end = ranges().map(|range| range.start).min().unwrap_or(0);
+        let mut text = String::new();
         for difference in differences {
-            append(output, &base[end..difference.range.start]);
-            append(output, difference.text);
+            append(&mut text, &base[end..difference.range.start]);
+            append(&mut text, difference.text);
             end = difference.range.end;
         }
-        append(
-            output,
-            &base[end..ranges().map(|range| range.end).max().unwrap_or(0)],
-        );
+        let place_end = ranges().map(|range| range.end).max().unwrap_or(0);
+        append(&mut text, &base[end..place_end]);
+        text
     }
 
     fn has_pair(&self, test: impl Fn(&Range<usize>, &Range<usize>) -> bool) -> bool {
@@ -345,6 +346,7 @@ mod tests {
                 SamePlace,
             ),
             ("a b", "a x", "a y", "a x / y", TwoVersions),
+            ("a b", "x y z", "c d b", "x y z / c d b", TwoVersions),
             ("", "Mine", "Theirs", "Mine / Theirs", TwoVersions),
             (
                 "a",
