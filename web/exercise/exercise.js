@@ -57,10 +57,11 @@ export class Exercise {
   /** A wide slide has the question in the place of its headline. */
   #headline = make("p", { class: "question", "aria-hidden": "true" });
   #count = make("span", { class: "count" });
+  /** They are aligned to the right, so the one that comes and goes is first. */
   #buttons = {
+    restore: this.#makeButton(() => this.#restore()),
     check: this.#makeButton(() => this.#submit()),
     watch: this.#makeButton(() => this.#watch(!this.#playback)),
-    restore: this.#makeButton(() => this.#restore()),
     another: this.#makeButton(() => this.#startOver(this.#nth + 1)),
   };
 

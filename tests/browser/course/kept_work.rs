@@ -14,7 +14,7 @@ const PAGE: &str = "(document.querySelector('.above.ready')?.contentDocument ?? 
 const ALMOST_SOLVED: &str = "#run=0/1000a2.2000m2-0-0.3000d2-0.4000d2-19.5000d2-19-1.6000d2-0.\
     7000a0.8000m0-1-0/8000";
 
-const RESTORE: &str = ".actions button:nth-of-type(3)";
+const RESTORE: &str = ".actions button:nth-of-type(1)";
 const ANOTHER: &str = ".actions button:nth-of-type(4)";
 
 async fn open_anew(browser: &Browser, url: &str) {

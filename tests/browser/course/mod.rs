@@ -41,6 +41,7 @@ in_engine! { chromium, CHROMIUM:
     reading::homework_stays_with_its_student_and_its_course,
     reading::embedded_slide_pauses_off_screen,
     reading::embedded_slide_returns_the_keys_at_its_end,
+    reading::list_of_messages_waits_for_the_id,
     reading::search_offers_all_its_results,
     reading::front_page_says_where_to_continue_and_what_to_repeat,
     reading::pages_of_a_course_are_accessible,

@@ -227,6 +227,17 @@ pub async fn homework_stays_with_its_student_and_its_course(browser: &mut Browse
     browser.wait_for(&has_moves("0 moves")).await;
 }
 
+/// An ID picks the version of the task, so moves before it would be lost.
+pub async fn list_of_messages_waits_for_the_id(browser: &mut Browser) {
+    browser.set_viewport(390, 664).await;
+    let url = file_url(&lesson_site_dir(), "paxos-without/23.html");
+    browser.open(&url).await;
+    browser.click(".queue-list button").await;
+    let asks = "document.activeElement.matches('.homework input')
+        && document.querySelector('.homework output').textContent === '0 moves'";
+    browser.wait_for(asks).await;
+}
+
 /// The page writes the very link that `tests/scenes/homework.rs` grades, and opens it again.
 pub async fn homework_is_renumbered_and_handed_in(browser: &mut Browser) {
     const CAPTION: &str = "document.querySelector('.instruction').textContent.trim()";

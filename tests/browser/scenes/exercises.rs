@@ -50,7 +50,7 @@ pub async fn exercise_is_answered_in_the_picture(browser: &mut Browser) {
     assert_marks(browser, "wrong,missed,missed").await;
 
     browser.click(".overlay .sign:nth-child(2)").await;
-    browser.click(".actions button:nth-of-type(2)").await;
+    browser.click(".actions button:nth-of-type(3)").await;
     wait_for_status(browser, "Server 2 has a majority.").await;
 
     browser.click(".actions .main:not([hidden])").await;

@@ -113,7 +113,8 @@ function drawSlot(envelope, label, { x, width, height }, { actors, smallLetter: 
 }
 
 /**
- * Draws the number of the messages that wait at an actor without a slot. A click lists them.
+ * Draws the number of the messages that wait at an actor without a slot. A click lists all
+ * that wait there.
  * @type {(scene: Scene, me: Actor, others: Envelope[], labels: Map<Envelope, string>,
  *   layout: Shown) => Element}
  */
@@ -125,9 +126,10 @@ function drawCount(scene, me, others, labels, { actors, smallLetter: letter }) {
   // It stays clear of the shape and of the tag below that, because a tap there means the actor.
   move(badge, x - width / 2 - letter / 2, y - height / 2);
 
-  const called = `${me.name}: ${counted(word("queued"), others.length)}`;
+  const waiting = [...labels.keys()].filter((it) => it.to === me);
+  const called = `${me.name}: ${counted(word("queued"), waiting.length)}`;
   /** @type {Item[]} */
-  const items = doableTo(scene).flatMap((what) => others.map((it) => ({
+  const items = doableTo(scene).flatMap((what) => waiting.map((it) => ({
     words: `${doesOf(scene, what)}: ${labels.get(it)} (${nameOf(it.from)} → ${nameOf(me)})`,
     move: { what, message: idOf(it) },
   })));

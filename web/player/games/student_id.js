@@ -38,5 +38,6 @@ export function requireId(idField, hasId) {
 /** @param {Event & { key?: string }} event */
 function isMoveOrHandIn({ type, key, target }) {
   const isPress = type === "click" || key === "Enter" || key === " ";
-  return isPress && !!(/** @type {Element} */ (target).closest("svg.stage, [data-do=handIn]"));
+  const controls = "svg.stage, .queue-list, .buttons, [data-do=handIn]";
+  return isPress && !!(/** @type {Element} */ (target).closest(controls));
 }
