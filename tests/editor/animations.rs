@@ -154,7 +154,7 @@ fn both_halves_of_a_split_slide_have_one_scene_and_change_it_together() {
     let mut workspace = workspace_with(TABLE, &scenes);
     change_slide(&mut workspace, 1, &json!("split"));
     let second = read_slide(&mut workspace, 2);
-    assert_eq!([&second["scene"], &second["cells"]["rewind"]], ["one", "0"]);
+    assert_eq!([&second["scene"], &second["cells"]["rewind"]], ["one", "1"]);
     assert_eq!(read_all(&workspace)["scenes.toml"], scenes);
 
     let request =
@@ -166,6 +166,17 @@ fn both_halves_of_a_split_slide_have_one_scene_and_change_it_together() {
     );
     assert_eq!(outline["unused_scenes"], json!([["one", "It asks."]]));
     read_clean_content("spare", workspace.inputs());
+}
+
+#[test]
+fn a_guided_story_is_not_told_twice_and_the_first_half_leads_on() {
+    let table = "scene\ttitle\tsubtitle\tnextenabled\n\tFirst\ta\t1\none\tLast\tb\t0\n";
+    let scenes = format!("{SCENE}guided = true\n{STORY}");
+    let mut workspace = workspace_with(table, &scenes);
+    change_slide(&mut workspace, 1, &json!("split"));
+    let [first, second] = [1, 2].map(|index| read_slide(&mut workspace, index)["cells"].take());
+    assert_eq!([&first["nextenabled"], &second["nextenabled"]], ["1", "0"]);
+    assert_eq!(second["rewind"], "0");
 }
 
 #[test]

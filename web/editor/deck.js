@@ -275,7 +275,7 @@ export class Deck extends EventTarget {
     if (this.slide) this.#insertSlide("copy", this.slide);
   }
 
-  /** Like `duplicateSlide`, but the copy shows the picture as the story has left it. */
+  /** Like `duplicateSlide`, but both slides have the same scene. */
   splitSlide() {
     if (!this.slide) return;
     this.#insertSlide("split", this.slide);

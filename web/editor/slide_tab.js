@@ -50,6 +50,7 @@ export function makeSlideTab(editor) {
       !headline && !title,
       !!question,
       flags,
+      slide?.cells.rewind,
       canvas.isCover,
       canvas.isPdfPage,
       outline?.settings.language,
@@ -112,18 +113,23 @@ function drawTexts(editor, slide) {
   return slide.cells.question ? [...parts, line("question", "Question")] : parts;
 }
 
+/** Only the second half of a split slide has it. @type {[string, string, boolean]} */
+const REWIND_FLAG = ["rewind", "Play the animation again, instead of showing its end", false];
+
 /** @type {(editor: Editor, slide: Slide) => Node[]} */
 function drawSlide(editor, slide) {
   const { deck, drafts, canvas } = editor;
   /** @param {string} column */
   const cell = (column) => /** @type {const} */ ({ kind: "cell", slide: slide.key, column });
-  const flags = (deck.outline?.flags ?? []).map(([column, label, byDefault]) => {
+  /** @param {[column: string, label: string, byDefault: boolean]} flag */
+  const drawFlag = ([column, label, byDefault]) => {
     const text = slide.cells[column];
     const isOn = text ? !/^(0|0\.0|false|no)$/i.test(text.trim()) : byDefault;
     return toggle("checkbox", label[0].toUpperCase() + label.slice(1), isOn, (isOn) =>
       drafts.write(cell(column), isOn ? "1" : "0"),
     );
-  });
+  };
+  const flags = (deck.outline?.flags ?? []).map(drawFlag);
 
   return [
     // An animation would take the place of the page.
@@ -131,6 +137,7 @@ function drawSlide(editor, slide) {
     section(
       "This slide",
       ...drawTexts(editor, slide),
+      ...(slide.cells.rewind ? [drawFlag(REWIND_FLAG)] : []),
       ...(canvas.isPdfPage ? [] : flags.slice(-1)),
       toggle("checkbox", "Hide this slide", slide.hidden, (hide) => deck.changeSlide({ hide })),
       fold(

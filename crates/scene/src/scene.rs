@@ -79,6 +79,12 @@ impl Scene {
         }
     }
 
+    /// Returns whether readers can play freely, rather than only follow a story.
+    pub fn lets_readers_choose(&self) -> bool {
+        let play = self.play();
+        play.is_some_and(|play| !play.is_scripted() && !play.controls().is_guided)
+    }
+
     /// Returns the play whose story a later slide can go on from. The author's story counts even if
     /// the deck does not tell it. Games and exercises have none, because readers decide their end.
     pub fn play_with_ending(&self) -> Option<&Play> {

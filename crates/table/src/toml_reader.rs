@@ -203,6 +203,7 @@ fn syntax_error(source: &Arc<Source>, range: Range<usize>, message: String) -> D
 
     let help = match message.as_str() {
         message if message.starts_with("missing escaped value") => BACKSLASH_HELP,
+        "duplicate key" => "this key is set twice; delete one of them",
         message if message.starts_with("invalid unquoted key") => {
             "use the letters a to z, or put the key in quotes; to give a role a display name, set \
              `name` in deck.toml"

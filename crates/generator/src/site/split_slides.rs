@@ -58,13 +58,8 @@ fn list_repeats<'a>(deck: &'a Deck, scenes: &'a [Scene]) -> impl Iterator<Item =
 
 impl Repeat<'_> {
     fn rewinds(&self) -> bool {
-        let may_be_meant = || self.lets_readers_choose() || self.asks_new_question();
+        let may_be_meant = || self.scene.lets_readers_choose() || self.asks_new_question();
         self.slide.rewinds.unwrap_or_else(may_be_meant)
-    }
-
-    fn lets_readers_choose(&self) -> bool {
-        let play = self.scene.play();
-        play.is_some_and(|play| !play.is_scripted() && !play.controls().is_guided)
     }
 
     /// Whether the story has to play, because it answers a question that was not asked before.

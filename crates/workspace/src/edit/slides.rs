@@ -75,7 +75,7 @@ pub enum SlideAction {
     Move(usize),
     /// Inserts a copy after it, with a scene of its own.
     Copy,
-    /// Inserts a copy after it, which shows the same scene as its story has left it.
+    /// Inserts a copy after it, which has the same scene.
     Split,
     /// Hides it, or shows it again.
     Hide(bool),
@@ -188,9 +188,12 @@ impl Edit for SlideEdit {
 
         let changes = match action {
             SlideAction::Move(to) => changes_to_move_slide(table, index, *to),
-            SlideAction::Hide(true) => vec![change_for_hidden_column(row, "1")],
+            SlideAction::Hide(true) => vec![cell_change(row, SlideColumn::Hidden, "1")],
             SlideAction::Hide(false) => {
-                vec![Change::UnhideRow { row }, change_for_hidden_column(row, "")]
+                vec![
+                    Change::UnhideRow { row },
+                    cell_change(row, SlideColumn::Hidden, ""),
+                ]
             }
             SlideAction::Remove => {
                 release_scene(transaction, deck, &table.rows[index])?;
@@ -205,8 +208,13 @@ impl Edit for SlideEdit {
                 vec![row_insertion_change(row + 1, cells)]
             }
             SlideAction::Split => {
-                let cells = cells_for_second_half(deck, &table.rows[index]);
-                vec![row_insertion_change(row + 1, cells)]
+                let first = &table.rows[index];
+                // Even the first half of the last slide leads on.
+                let leads_on = first
+                    .non_empty_cell(SlideColumn::NextEnabled)
+                    .map(|_| cell_change(row, SlideColumn::NextEnabled, "1"));
+                let second = row_insertion_change(row + 1, cells_for_second_half(deck, first));
+                leads_on.into_iter().chain([second]).collect()
             }
             SlideAction::Take { row: source, .. } => {
                 let (inputs, lesson) = self.lesson.as_ref().ok_or_else(stale)?;
@@ -287,10 +295,10 @@ pub(super) fn insert_scene_slide(
     )
 }
 
-fn change_for_hidden_column(row: usize, text: &str) -> Change {
+fn cell_change(row: usize, column: SlideColumn, text: &str) -> Change {
     Change::SetCell {
         row,
-        column: SlideColumn::Hidden.name().to_string(),
+        column: column.name().to_string(),
         text: text.to_string(),
     }
 }
@@ -356,12 +364,15 @@ fn duplicate_slide_with_scene(
     Ok(cells)
 }
 
-/// Returns the cells for a slide that goes on from the picture of `row`.
+/// Returns the cells for a slide that goes on from the picture of `row`. A scene that readers can
+/// play freely starts again, because the end of its text is likely to ask for a click.
 fn cells_for_second_half(deck: &ParsedDeck, row: &RawSlide) -> Cells {
     let mut cells = cells_for_duplicate_slide(row);
     if let Some(scene) = find_scene_name(deck, row) {
+        let mut scenes = deck.content.scenes.iter();
+        let rewinds = scenes.any(|it| it.parsed.name == scene && it.lets_readers_choose());
         cells.insert(SlideColumn::Scene.name(), scene.to_string());
-        cells.insert(SlideColumn::Rewind.name(), "0".to_string());
+        cells.insert(SlideColumn::Rewind.name(), u8::from(rewinds).to_string());
     }
     cells
 }
