@@ -70,9 +70,10 @@ impl<'a> Lane<'a> {
             .unwrap_or(0)
     }
 
-    /// Returns whether its actors may get a tag in the picture that is being arranged.
+    /// Returns whether its actors may get a tag in any picture.
     pub fn has_tags(&self) -> bool {
-        self.contents[0].tag_width > Percent::ZERO
+        let mut contents = self.contents.iter();
+        contents.any(|contents| contents.tag_width > Percent::ZERO)
     }
 
     /// Returns the size of the role's name, with the space around it.

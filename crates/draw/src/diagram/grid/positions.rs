@@ -16,6 +16,8 @@ const CELL_HEIGHT: Percent = Percent(170);
 const CELL_HEIGHT_MIN: Percent = Percent(180);
 /// The height that a cell with two lines needs in addition to its second line.
 const FIRST_LINE_HEIGHT: Percent = Percent(170);
+/// The least distance from a cell to the border of its row.
+const ROW_PADDING_MIN: Percent = Percent(16);
 /// The height of the chip that shows a value in a column.
 const COLUMN_CHIP_HEIGHT: Percent = Percent(130);
 
@@ -149,11 +151,14 @@ impl GridRows {
             _ => contents.row_pitch_limits(layout.font()).max,
         };
         let preferred = preferred_cell_height(contents, layout) + contents.row_gap(layout.font());
-        let height = preferred.min(pitch);
+        let mut height = preferred.min(pitch);
 
-        let mut bottom = ys[ys.len() - 1] + height / 2;
+        let mut bottom = ys[ys.len() - 1];
         if let Some(last) = picture.cast().actors_of_role(role).last() {
-            bottom = bottom.max(layout.whole_rect(last).bottom());
+            let panel = layout.whole_rect(last);
+            let padding = layout.font().percent_of_value_size(ROW_PADDING_MIN);
+            height = height.min(panel.height - 2 * padding + contents.row_gap(layout.font()));
+            bottom = panel.bottom().max(bottom + height / 2);
         }
 
         GridRows {
