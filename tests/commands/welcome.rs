@@ -216,7 +216,6 @@ fn the_page_hears_why_a_lesson_cannot_be_written_or_watched() {
     );
 
     let output = folder.join("mine/dist");
-    fs::remove_dir_all(&output).expect("it is ours");
     symlink("content", &output).expect("a link can be made");
     let reason = started.post_choice("{\"open\":\"mine\"}");
     assert!(reason.contains("overlaps the input folder"), "{reason}");

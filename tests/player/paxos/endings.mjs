@@ -117,7 +117,7 @@ function checkRest(scene, run) {
   if (scene.drive === "auto" && !truth.learnt) assert.match(note, /click/i, words);
   checkHint(note, truth);
   const [, client] = /click client (\d)/i.exec(words + note) ?? [];
-  if (client) checkAskingAgain(scene, run, client, /twice/.test(words));
+  if (client) checkAskingAgain(scene, run, client, /click again/.test(words));
   return words;
 }
 
