@@ -344,8 +344,7 @@ impl Bands<'_> {
 
         // The tags of a table are rare, and share the gap with whatever else is there.
         if needs.is_visible(below)
-            && blocks[below].form == Form::TableColumn
-            && needs.lanes[below].has_tags()
+            && needs.lanes[below].upper_tag_height(blocks[below].form, font) > 0
         {
             gap = gap.max(font.heading_height() + scale.card_gap);
         }
@@ -380,7 +379,8 @@ impl Bands<'_> {
         let room_beside = block.bounds().left() + self.room.width / 2;
         let is_name_beside =
             block.formation == Formation::Row && name.width + self.scale.card_gap <= room_beside;
-        let for_name = i32::from(!is_name_beside) * name.height + self.scale.name_gap();
+        let above = name.height + lane.upper_tag_height(block.form, font);
+        let for_name = i32::from(!is_name_beside) * above + self.scale.name_gap();
         if block.formation == Formation::Row {
             for_name.max(block.arc_room)
         } else {

@@ -70,10 +70,12 @@ impl<'a> Lane<'a> {
             .unwrap_or(0)
     }
 
-    /// Returns whether its actors may get a tag in any picture.
-    pub fn has_tags(&self) -> bool {
-        let mut contents = self.contents.iter();
-        contents.any(|contents| contents.tag_width > Percent::ZERO)
+    /// Returns the height of a tag that may stand above the cards in any picture, or 0.
+    pub fn upper_tag_height(&self, form: Form, font: FontMetrics) -> i32 {
+        let above = self.contents.iter();
+        let above = above.filter(|it| form == Form::TableColumn && it.has_only_fault_tags);
+        let heights = above.map(|it| state_tag::tag_size(it.tag_width, font).height);
+        heights.max().unwrap_or(0)
     }
 
     /// Returns the size of the role's name, with the space around it.
