@@ -132,7 +132,9 @@ function makeFields({ parts }, answers, overlay) {
     const field = makeField(part, width);
     const shown = make("button", {});
     shown.onclick = () => answers.explain(nth);
-    field.oninput = field.onchange = () => answers.give(nth, field.value);
+    // A text field also reports a change when it is removed, and then another variant is shown.
+    const type = field instanceof HTMLSelectElement ? "change" : "input";
+    field.addEventListener(type, () => answers.give(nth, field.value));
     field.onkeydown = (/** @type {KeyboardEvent} */ event) => {
       if (event.key !== "Enter") return;
       event.preventDefault();

@@ -177,7 +177,6 @@ export class Exercise {
 
   /** @param {number} part @param {string} answer */
   give(part, answer) {
-    // A field also reports its text when it loses the focus.
     if (this.given[part] === answer) return;
     const edited = this.#answer();
     this.given[part] = answer;

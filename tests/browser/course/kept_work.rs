@@ -221,6 +221,14 @@ pub async fn typed_answers_stay(browser: &mut Browser) {
     wait_for_typed(browser, "1 2").await;
 }
 
+pub async fn link_does_not_get_the_answer_that_is_being_typed(browser: &mut Browser) {
+    let host = serve(browser, "", &["clocks"]);
+    open_anew(browser, &host.url("/clocks/16.html#variant=2")).await;
+    type_in_first_blank(browser, "13").await;
+    browser.eval("location.hash = '#variant=1/typed-16'").await;
+    wait_for_typed(browser, "16").await;
+}
+
 pub async fn last_answer_steps_back_through_all_answers(browser: &mut Browser) {
     let host = serve(browser, "", &["clocks"]);
     open_anew(browser, &host.url("/clocks/16.html")).await;

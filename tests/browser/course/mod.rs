@@ -29,6 +29,7 @@ in_engine! { chromium, CHROMIUM:
     kept_work::work_on_another_device_is_found_again,
     kept_work::address_keeps_the_moves_if_storage_is_blocked,
     kept_work::typed_answers_stay,
+    kept_work::link_does_not_get_the_answer_that_is_being_typed,
     kept_work::last_answer_steps_back_through_all_answers,
     kept_work::to_try_again_opens_the_missed_variant,
     lessons::front_page_links_to_every_lesson,

@@ -88,7 +88,8 @@ export function oldValuesOf(layer, figures) {
       if (writeBeside(layer, `${old}→`, value, -1, isFreeIn(card, inCard))) continue;
       const row = { ...card, y: value.y };
       const words = fill(word("was"), { value: old });
-      outside.push(...findAll("text", layer).map((text) => measure(text, layer)));
+      const texts = [...findAll("text", layer), ...findAll("main > figure .headers text")];
+      outside.push(...texts.map((text) => measure(text, layer)));
       [1, -1].some((side) => writeBeside(layer, words, row, side, isFreeIn(bounds, outside)));
     }
   }
