@@ -49,7 +49,7 @@ fn an_invalid_house_colour_has_a_position_and_a_remedy() {
     for expected in [
         "not a valid house colour",
         "deck.toml:1:",
-        "such as `#8c1515`",
+        "before the code: `#8c1515`",
     ] {
         assert!(messages.contains(expected), "{messages}");
     }

@@ -490,10 +490,14 @@ impl WrittenColour {
         if known.is_none() {
             let message = format!("`{}` is not a valid {purpose} colour", colour.value);
             let names = ORDINARY_COLOURS.map(|(name, _)| format!("`{name}`"));
-            let help = format!(
-                "use a code such as `#8c1515`, or one of {}",
-                names.join(", ")
-            );
+            let code = format!("#{written}");
+            let help = match theme::parse_colour(&code) {
+                Some(_) => format!("put `#` before the code: `{code}`"),
+                None => format!(
+                    "use a code such as `#8c1515`, or one of {}",
+                    names.join(", ")
+                ),
+            };
             diagnostics.push(Diagnostic::error(colour.span.clone(), message).help(help));
         }
         known

@@ -186,7 +186,7 @@ impl Edit for SlideEdit {
         let index = rows.position(|slide| slide.row == row && slide.name() == name);
         let index = index.ok_or_else(stale)?;
 
-        let changes = match action {
+        let mut changes = match action {
             SlideAction::Move(to) => changes_to_move_slide(table, index, *to),
             SlideAction::Hide(true) => vec![cell_change(row, SlideColumn::Hidden, "1")],
             SlideAction::Hide(false) => {
@@ -208,13 +208,8 @@ impl Edit for SlideEdit {
                 vec![row_insertion_change(row + 1, cells)]
             }
             SlideAction::Split => {
-                let first = &table.rows[index];
-                // Even the first half of the last slide leads on.
-                let leads_on = first
-                    .non_empty_cell(SlideColumn::NextEnabled)
-                    .map(|_| cell_change(row, SlideColumn::NextEnabled, "1"));
-                let second = row_insertion_change(row + 1, cells_for_second_half(deck, first));
-                leads_on.into_iter().chain([second]).collect()
+                let cells = cells_for_second_half(deck, &table.rows[index]);
+                vec![row_insertion_change(row + 1, cells)]
             }
             SlideAction::Take { row: source, .. } => {
                 let (inputs, lesson) = self.lesson.as_ref().ok_or_else(stale)?;
@@ -224,6 +219,12 @@ impl Edit for SlideEdit {
                 vec![row_insertion_change(row + 1, cells)]
             }
         };
+        // Tables often switch *Next* off on their last slide, which now has one after it.
+        let is_insertion = matches!(changes[..], [Change::InsertRow { .. }]);
+        let next = table.rows[index].non_empty_cell(SlideColumn::NextEnabled);
+        if is_insertion && index + 1 == table.rows.len() && next.is_some() {
+            changes.insert(0, cell_change(row, SlideColumn::NextEnabled, "1"));
+        }
         for change in &changes {
             change_slides(transaction, &table.file, change)?;
         }
