@@ -166,7 +166,11 @@ pub async fn slides_fit_every_screen(browser: &mut Browser) {
     }
     open_large_slide(browser, 22, "").await;
     select_tab(browser, "endings").await;
-    assert_layout(browser, "22.html with its endings", CROWDED).await;
+    let beside_panel = LayoutRequirements {
+        min_fill: CROWDED.min_fill,
+        ..legible
+    };
+    assert_layout(browser, "22.html with its endings", beside_panel).await;
     open_large_slide(browser, 23, "#run=1/0a0.400a1/900").await;
     select_tab(browser, "explore").await;
     browser

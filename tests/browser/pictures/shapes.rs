@@ -311,11 +311,12 @@ pub async fn shapes_are_visible_with_forced_colours(browser: &mut Browser) {
         let value = format!("getComputedStyle(it).{property}");
         map_elements(browser, selector, &value).await[0].clone()
     };
-    browser
-        .wait_for("!document.getAnimations().some((it) => it.transitionProperty)")
-        .await;
+    let are_colours_final = "!document.getAnimations().some((it) => it.transitionProperty)";
+    browser.wait_for(are_colours_final).await;
     let colour = style(browser, "[data-fill] > .chip", "fill").await;
     emulate(browser, "forced-colors", "active").await;
+    browser.wait_for_animation_frame().await;
+    browser.wait_for(are_colours_final).await;
     assert_eq!(style(browser, "[data-fill] > .chip", "fill").await, colour);
 
     let ink = style(browser, "h1", "color").await;
