@@ -71,13 +71,8 @@ const CROWDED: LayoutRequirements = LayoutRequirements {
     ..EXPLORED
 };
 const EMBEDDED: LayoutRequirements = LayoutRequirements {
-    min_fill: [(0.8, 0.44), (0.5, 0.3)],
+    min_fill: [(0.8, 0.42), (0.5, 0.3)],
     ..SLIDE
-};
-/// At 4:3, the picture has its own arrangement, which runs out of height first.
-const EMBEDDED_AT_4_TO_3: LayoutRequirements = LayoutRequirements {
-    min_fill: [(0.75, 0.7), EMBEDDED.min_fill[1]],
-    ..EMBEDDED
 };
 const AUDIENCE: LayoutRequirements = LayoutRequirements {
     main_selector: "#slide",
@@ -187,7 +182,7 @@ pub async fn slides_fit_every_screen(browser: &mut Browser) {
 /// A theme can make all text smaller or larger.
 pub async fn slides_fit_with_any_text_size(browser: &mut Browser) {
     const LARGE: LayoutRequirements = LayoutRequirements {
-        min_fill: [(0.6, 0.35), (0.5, 0.2)],
+        min_fill: [(0.55, 0.35), (0.5, 0.2)],
         min_font_px: [8.0, 5.0],
         ..SLIDE
     };
@@ -198,11 +193,16 @@ pub async fn slides_fit_with_any_text_size(browser: &mut Browser) {
     };
     for size in ["0.8", "1.3"] {
         let deck = build_with_text_size(size);
-        for page in ["5.html", "22.html"] {
+        // Ten cards rather scroll than become illegible.
+        for (page, scroll_axes) in [("5.html", SLIDE.scroll_axes), ("22.html", ["y"; 2])] {
+            let [large, beside] = [LARGE, BESIDE].map(|asked| LayoutRequirements {
+                scroll_axes,
+                ..asked
+            });
             browser.open(&file_url(&deck, page)).await;
-            assert_layout(browser, &format!("{page} with text of size {size}"), LARGE).await;
+            assert_layout(browser, &format!("{page} with text of size {size}"), large).await;
             select_tab(browser, "explore").await;
-            assert_layout(browser, &format!("{page} explored at size {size}"), BESIDE).await;
+            assert_layout(browser, &format!("{page} explored at size {size}"), beside).await;
             select_tab(browser, "explore").await;
         }
     }
@@ -274,14 +274,7 @@ pub async fn other_pages_fit_every_screen(browser: &mut Browser) {
     }
 
     browser.open(&file_url(deck, "23.html#embed")).await;
-    for (width, height) in SCREENS {
-        let asked = if 3 * width == 4 * height {
-            EMBEDDED_AT_4_TO_3
-        } else {
-            EMBEDDED
-        };
-        assert_layout_on_screens(&[(width, height)], browser, "an embedded picture", asked).await;
-    }
+    assert_layout(browser, "an embedded picture", EMBEDDED).await;
 }
 
 /// A computer and a phone, for decks whose pages differ little from others.

@@ -25,28 +25,32 @@ fn learner_value_script() -> String {
 pub async fn click_drops_a_message(browser: &mut Browser) {
     open_large_slide(browser, 22, "").await;
     // The message soon arrives, or disappears once it is lost. On a busy machine, that can happen
-    // between two commands of the driver, so the page looks in every frame.
-    let client = actor_element_script("client 1");
-    let drop_and_read = format!(
-        "new Promise((done) => {{
-            const click = (it) => it.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}));
-            const look = () => {{
-                const it = document.querySelector('[data-message][data-to=\"proposer 2\"]');
-                if (it?.dataset.state === 'lost') return done([
-                    it.textContent.trim()[0],
-                    getComputedStyle(it.querySelector('text')).textDecorationLine,
-                    it.getAttribute('aria-label'),
-                ]);
-                if (it?.dataset.click === 'drop') click(it);
-                requestAnimationFrame(look);
-            }};
-            click({client});
-            look();
-        }})"
+    // between two frames.
+    browser.stop_clock().await;
+    let click = |element: &str| {
+        format!("{element}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))")
+    };
+    let message = "document.querySelector('[data-message][data-to=\"proposer 2\"]')";
+    browser
+        .eval(&click(&actor_element_script("client 1")))
+        .await;
+    browser
+        .play_until(&format!("{message}?.dataset.click === 'drop'"))
+        .await;
+    browser.eval(&click(message)).await;
+    browser
+        .play_until(&format!("{message}?.dataset.state === 'lost'"))
+        .await;
+    let read = format!(
+        "((it) => [
+            it.textContent.trim()[0],
+            getComputedStyle(it.querySelector('text')).textDecorationLine,
+            it.getAttribute('aria-label'),
+        ])({message})"
     );
     // Its text is marked but still readable.
     assert_eq!(
-        browser.eval(&drop_and_read).await,
+        browser.eval(&read).await,
         json!(["✕", "none", "add 10 from client to proposer 2, lost"])
     );
     seek_to_end(browser).await;
