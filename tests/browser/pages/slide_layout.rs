@@ -37,7 +37,8 @@ const POSITIONS: &str = "(() => {
     const explore = document.querySelector('[data-do=explore]');
     const closed = places(names);
     explore.click();
-    const open = places(['nav', '#explore']);
+    // Beside the panel, a large cluster rather scrolls than becomes illegible.
+    const open = { all: ['nav', '#explore'].map(box) };
     explore.click();
     return [closed, open];
   })()";
@@ -74,16 +75,15 @@ fn is_within_a_pixel(one: &Value, other: &Value) -> bool {
 pub type FirstPositions = BTreeMap<(u32, String), Value>;
 
 /// On projectors and computers nothing scrolls, and everything has the same position on the open
-/// slide as on the earlier ones. Only a higher band, such as one for answers, changes that.
+/// slide as on the earlier ones. Only the room for answers or for a caption changes that.
 pub async fn assert_same_layout(browser: &Browser, number: u32, firsts: &mut FirstPositions) {
-    const BAND: &str = "getComputedStyle(document.querySelector('.under')).maxHeight";
+    const BAND: &str = "[...document.querySelectorAll('.under, .lasting')]
+        .map((it) => getComputedStyle(it).minHeight)";
     for (width, height) in [(1280, 720), (1024, 640), (1366, 768), (1920, 1080)] {
         browser.set_viewport(width, height).await;
         let places = browser.eval(POSITIONS).await;
         let at = format!("slide {number} at {width}×{height}");
-        for shown in places.as_array().expect("it is a list") {
-            assert_eq!(shown["fits"], json!(true), "{at}: {places}");
-        }
+        assert_eq!(places[0]["fits"], true, "{at}: {places}");
         if number == 0 {
             continue;
         }
