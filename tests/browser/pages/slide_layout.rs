@@ -37,8 +37,8 @@ const POSITIONS: &str = "(() => {
     const explore = document.querySelector('[data-do=explore]');
     const closed = places(names);
     explore.click();
-    // Beside the panel, a large cluster rather scrolls than becomes illegible.
-    const open = { all: ['nav', '#explore'].map(box) };
+    // The panel leaves less room, so a long caption may bring a scroll bar, which takes some width.
+    const open = ['nav', '#explore'].map(box).map(([, top, , bottom]) => [top, bottom]);
     explore.click();
     return [closed, open];
   })()";
