@@ -75,10 +75,12 @@ fn is_within_a_pixel(one: &Value, other: &Value) -> bool {
 pub type FirstPositions = BTreeMap<(u32, String), Value>;
 
 /// On projectors and computers nothing scrolls, and everything has the same position on the open
-/// slide as on the earlier ones. Only the room for answers or for a caption changes that.
+/// slide as on the earlier ones. Only the room for answers or for a caption changes that, or a
+/// large cluster that needs the margins.
 pub async fn assert_same_layout(browser: &Browser, number: u32, firsts: &mut FirstPositions) {
     const BAND: &str = "[...document.querySelectorAll('.under, .lasting')]
-        .map((it) => getComputedStyle(it).minHeight)";
+        .map((it) => getComputedStyle(it).minHeight)
+        .concat(getComputedStyle(document.querySelector('main')).paddingLeft)";
     for (width, height) in [(1280, 720), (1024, 640), (1366, 768), (1920, 1080)] {
         browser.set_viewport(width, height).await;
         let places = browser.eval(POSITIONS).await;
