@@ -44,7 +44,7 @@ const SLOT_STEP = 5;
 /** Arrows that pass through a square of this size look like one line. */
 const SAME_LINE_SIDE = 12;
 /** The smallest size of a label that is still worth showing. */
-const SCALE_MIN = 0.82;
+const SCALE_MIN = 0.8;
 
 /**
  * The widths of texts at a font size of 1. Measuring forces a new layout.

@@ -39,7 +39,7 @@ const END_GAP_OF_WIRE_MAX: i32 = 20;
 const PILE_PITCH_PERCENT: Percent = Percent(30);
 const PILE_MAX: i32 = 3;
 /// The smallest size of a label that is still worth showing.
-const LABEL_SCALE_MIN: Percent = Percent(82);
+const LABEL_SCALE_MIN: Percent = Percent(80);
 /// The part of its wire after which a message is held, dropped or stopped by a wall, in percent.
 const HALFWAY: i32 = 50;
 /// The distance between the places that are tried for a label, in percent of its wire.
