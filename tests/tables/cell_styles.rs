@@ -74,6 +74,61 @@ fn rich_cell(before: &str, font: &str, words: &str) -> String {
     )
 }
 
+/// Builds a deck whose first text has a hyperlink, as part of the range `cells`.
+fn linked_deck(text: &str, cells: &str) -> Inputs {
+    let links = format!(
+        "<Relationships><Relationship Id='h' Type='{OFFICE}/hyperlink' Target='https://a.org/' \
+         TargetMode='External'/></Relationships>"
+    );
+    let text = text.replace('<', "&lt;");
+    let file = workbook(
+        &format!("<c r='B2' t='inlineStr'><is><t>{text}</t></is></c>"),
+        &format!("<hyperlinks><hyperlink xmlns:r='{OFFICE}' ref='{cells}' r:id='h'/></hyperlinks>"),
+        &[("xl/worksheets/_rels/1.xml.rels", &links)],
+    );
+    deck_with_table("slides.xlsx", &file)
+}
+
+#[test]
+fn a_hyperlink_leaves_the_markup_of_its_cell_alone() {
+    // The guillemets are around what gets the link.
+    for marked in [
+        "«Why?»\n. . .\n«So.»",
+        "«Why?»<br>\\pause<br>- «So.»",
+        "::left 60%::\n«A»\n::right::\n[B](https://b.org/)",
+        "> [!NOTE]\n> - «A»\n> . . .\n> «B»",
+        "«Costs»\n\nA | B\n--- | ---\n1 | 2",
+        "«Run»\n```\nmake\n```\n$$\nx\n$$\n«Done»",
+        "«**A<br>B** `<br>`»\nSee https://b.org/",
+        "«→»",
+    ] {
+        let linked = linked_deck(&marked.replace(['«', '»'], ""), "B2:B9");
+        let typed = marked.replace('«', "[").replace('»', "](https://a.org/)");
+        let [linked, typed] = [linked, linked_deck(&typed, "D9")].map(|it| build_or_panic(&it));
+        assert!(linked.files == typed.files, "{marked}");
+    }
+    let shown = page_or_messages(&linked_deck("A | B\n--- | ---\n1 | 2", "B2"));
+    assert!(shown.contains("hyperlink is only on a table"), "{shown}");
+}
+
+#[test]
+fn the_zero_that_a_script_stores_for_a_formula_is_refused() {
+    for (flag, cell, expected) in [
+        ("1", "<f>1+2</f><v>0</v>", "has not been calculated"),
+        ("1", "<f>1+2</f><v>3</v>", ">3<"),
+        ("1", "<v>0</v>", ">0<"),
+        ("0", "<f>1-1</f><v>0</v>", ">0<"),
+        // This is how the editor leaves a workbook.
+        ("true", "<f>1-1</f><v>0</v>", ">0<"),
+    ] {
+        let file = workbook(&format!("<c r='B2'>{cell}</c>"), "", &[]);
+        let settings = format!("</sheets><calcPr fullCalcOnLoad='{flag}'/>");
+        let file = patch_archive(file, "</sheets>", &settings, &[]);
+        let shown = page_or_messages(&deck_with_table("slides.xlsx", &file));
+        assert!(shown.contains(expected), "{flag} {cell}: {shown}");
+    }
+}
+
 #[test]
 fn text_under_a_merged_cell_is_not_published() {
     let cells = "<c r='B2' t='inlineStr'><is><t>Kept</t></is></c>\

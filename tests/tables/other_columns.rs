@@ -326,10 +326,24 @@ fn a_column_of_bullets_is_a_list() {
 }
 
 #[test]
-fn rows_above_a_supposed_header_get_a_warning() {
+fn text_in_an_unnamed_column_is_an_error_where_a_stray_tab_can_put_it() {
+    for (table, is_error) in [
+        ("title\tsubtitle\t\nA\tHalf a\tsentence", true),
+        ("\ttitle\tsubtitle\t\n0\tA\tB\n1\tC\tHalf a\tsentence", true),
+        ("\ttitle\tsubtitle\n0\tA\tB", false),
+    ] {
+        let (_, diagnostics) = parse(table, "");
+        assert!(diagnostics[0].message.contains("has no name"), "{table}");
+        assert_eq!(has_errors(&diagnostics), is_error, "{table}");
+    }
+}
+
+#[test]
+fn rows_above_a_supposed_header_are_an_error() {
     let cards = "hot,cold\nfront,back\nold,new";
     let (_, diagnostics) = parse(&format!("Word,Opposite\n{cards}"), "");
     assert!(diagnostics[0].message.contains("above the header"));
+    assert!(has_errors(&diagnostics));
     assert_eq!(
         follow_advice(&format!("question,answer\n{cards}"), "").len(),
         3

@@ -308,7 +308,7 @@ fn no_slide_keeps_the_old_result_of_a_formula() {
             continue;
         }
         assert_part_contains(&deck, SHEET, "<f>LEN(B2)</f></c>");
-        assert_part_contains(&deck, BOOK, "</definedNames><calcPr fullCalcOnLoad=\"1\"/>");
+        assert_part_contains(&deck, BOOK, "</definedNames><calcPr fullCalcOnLoad=\"true\"/>");
     }
 }
 

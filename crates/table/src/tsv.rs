@@ -1,8 +1,7 @@
 //! Parses a table with a header of typed columns into rows of cells with spans.
 //!
 //! The header names columns as `name:type` or `name`, in any order. Cells are separated by tabs,
-//! commas, semicolons or `|`, or come from a spreadsheet. Empty rows and unnamed columns are
-//! skipped.
+//! commas, semicolons or `|`, or come from a spreadsheet. Empty rows are skipped.
 
 use crate::ambiguous_quotes;
 use crate::anki;
@@ -259,7 +258,7 @@ fn parse_table(reader: &Reader, schema: &dyn Schema) -> Table {
 
     let mut n_rows = 0;
     let mut space_separated = Vec::new();
-    let mut first_unnamed = None;
+    let mut unnamed = Vec::new();
     let mut header: Option<Header> = None;
     if merge_leftovers::report_conflict(reader) {
         return table;
@@ -303,8 +302,7 @@ fn parse_table(reader: &Reader, schema: &dyn Schema) -> Table {
         }
 
         report_if_cell_looks_like_rows(reader, &table, &cells);
-        first_unnamed =
-            first_unnamed.or_else(|| find_cell_in_unnamed_column(source_text, header, &cells));
+        unnamed.extend(find_cell_in_unnamed_column(&reader.source, header, &cells));
         if !is_sheet && is_space_separated(source_text, header, &cells) {
             space_separated.push(cells[0].range.clone());
         } else {
@@ -315,13 +313,7 @@ fn parse_table(reader: &Reader, schema: &dyn Schema) -> Table {
         }
     }
     report_space_separated_rows(reader, &space_separated);
-
-    // Only the first cell in an unnamed column is reported, because the fix is the same for all.
-    if let Some(range) = first_unnamed {
-        let warning = Diagnostic::warning(reader.span(range), "this column has no name");
-        let help = "name it in the first row, like `notes:string`, or remove it";
-        reader.report(warning.label("ignored").help(help));
-    }
+    report_unnamed_column(reader, separator, &unnamed);
 
     if n_rows == 0 {
         report_empty_table(reader, header.as_ref(), columns);
@@ -341,7 +333,7 @@ fn parse_header(
     if reader.source.cells.is_empty() && anki::is_setting(&source_text[row.clone()]) {
         cells = anki::implied_header(source_text, &row, table.separator, ROWS_MAX);
     } else {
-        warn_about_rows_above_header(reader, table, &cells);
+        report_rows_above_header(reader, table, &cells);
     }
 
     let found = table.sample_columns(&cells);
@@ -353,8 +345,8 @@ fn parse_header(
     Some(header)
 }
 
-/// Warns if more than a title is skipped: a slide may have been mistaken for the header.
-fn warn_about_rows_above_header(reader: &Reader, table: &Table, header: &[RawCell]) {
+/// Reports if more than a title is above the header: a slide may have been mistaken for it.
+fn report_rows_above_header(reader: &Reader, table: &Table, header: &[RawCell]) {
     let source_text = &reader.source.text;
     let count_filled = |row: &[RawCell]| {
         row.iter()
@@ -379,12 +371,12 @@ fn warn_about_rows_above_header(reader: &Reader, table: &Table, header: &[RawCel
             first_skipped = Some(span);
             continue;
         }
-        let message = "the rows above the header are skipped";
+        let message = "the rows above the header would be left out";
         let help = "if they are slides, name the columns in the first row, as `title` and \
                     `subtitle`, or `question` and `answer`; otherwise, delete these rows";
-        let warning = Diagnostic::warning(first_skipped.unwrap_or(span), message)
+        let error = Diagnostic::error(first_skipped.unwrap_or(span), message)
             .with_related_span(reader.span(header[0].range.clone()), "read as the header");
-        reader.report(warning.help(help));
+        reader.report(error.help(help));
         return;
     }
 }
@@ -567,15 +559,45 @@ fn has_gap(line: &str) -> bool {
     line.trim().contains("  ")
 }
 
-/// Returns the range of the first non-blank cell that is in an unnamed column.
+/// A cell that is not blank, in a column without a name.
+struct UnnamedCell {
+    range: Range<usize>,
+    /// Whether a stray separator may have pushed it there. That cannot happen in a spreadsheet, nor
+    /// before the first named column, where scripts write the numbers of the rows.
+    may_be_displaced: bool,
+}
+
+/// Returns the last such cell of a row.
 fn find_cell_in_unnamed_column(
-    source_text: &str,
+    source: &Source,
     header: &Header,
     cells: &[RawCell],
-) -> Option<Range<usize>> {
-    let mut cells = cells.iter().zip(&header.names);
-    let unnamed = cells.find(|(cell, name)| name.is_empty() && !cell.is_blank(source_text));
-    unnamed.map(|(cell, _)| cell.range.clone())
+) -> Option<UnnamedCell> {
+    let mut named = cells.iter().zip(&header.names);
+    let index = named.rposition(|(cell, name)| name.is_empty() && !cell.is_blank(&source.text))?;
+    let follows_named = header.names[..index].iter().any(|name| !name.is_empty());
+    Some(UnnamedCell {
+        range: cells[index].range.clone(),
+        may_be_displaced: source.cells.is_empty() && follows_named,
+    })
+}
+
+/// Reports only one of the cells, because the fix is the same for all.
+fn report_unnamed_column(reader: &Reader, separator: char, cells: &[UnnamedCell]) {
+    let message = "this column has no name";
+    let help = "name it in the first row, like `notes:string`, or remove it";
+    if let Some(cell) = cells.iter().find(|cell| cell.may_be_displaced) {
+        let separator = header::separator_name(separator);
+        let help = format!(
+            "if this row has one {separator} too many, delete that; otherwise, \
+                            name the column in the first row, like `notes`, or remove it"
+        );
+        let error = Diagnostic::error(reader.span(cell.range.clone()), message);
+        reader.report(error.label("no slide would show this").help(help));
+    } else if let Some(cell) = cells.first() {
+        let warning = Diagnostic::warning(reader.span(cell.range.clone()), message);
+        reader.report(warning.label("ignored").help(help));
+    }
 }
 
 /// Maps the cells of a row to the requested columns. Returns `None` if the row does not match the

@@ -542,23 +542,30 @@ fn has_formulas(sheet_xml: &str) -> bool {
     })
 }
 
-/// Returns the edit that makes Excel recalculate all formulas when it opens the workbook.
+/// Returns the edit that makes Excel recalculate all formulas when it opens the workbook. Scripts
+/// write this flag as `1`, which makes the reader doubt the stored results, so ours is `true`.
 fn edit_to_recalculate_on_load(
     workbook: &Document<'_>,
 ) -> Option<(std::ops::Range<usize>, String)> {
     let (text, root) = (workbook.input_text(), workbook.root_element());
     if let Some(settings) = children_named(root, "calcPr").next() {
+        if settings.attribute("fullCalcOnLoad") == Some("1") {
+            return None;
+        }
         // The attribute goes right after `<` and the tag name.
         let end = settings.range().start + 1 + shift::qualified_tag_name(text, settings).len();
-        let added = (end..end, " fullCalcOnLoad=\"1\"".to_string());
-        return edit_to_replace_attribute(settings, "fullCalcOnLoad", "1").or(Some(added));
+        let added = (end..end, " fullCalcOnLoad=\"true\"".to_string());
+        return edit_to_replace_attribute(settings, "fullCalcOnLoad", "true").or(Some(added));
     }
 
     let mut parts = root.children();
     let before = parts.rfind(|node| BEFORE_CALC_PR.contains(&node.tag_name().name()))?;
     let prefix = shift::qualified_tag_name(text, root).strip_suffix("workbook")?;
     let end = before.range().end;
-    Some((end..end, format!("<{prefix}calcPr fullCalcOnLoad=\"1\"/>")))
+    Some((
+        end..end,
+        format!("<{prefix}calcPr fullCalcOnLoad=\"true\"/>"),
+    ))
 }
 
 /// Returns the first cell of the row at offset `start` in the source.

@@ -85,6 +85,7 @@ pub fn format_date(
                 pad(seconds / 60 % 60, width)
             }
             Piece::Code('s' | 'S', width) => pad(seconds % 60, width),
+            Piece::Code('/', count) => date_separator(locale).to_string().repeat(count),
             // These two are in the dates of ISO 8601.
             Piece::Code('T' | 'Z', 1) => piece.as_literal(),
             Piece::Code(letter, count) if letter.is_ascii_alphabetic() => {
@@ -142,6 +143,17 @@ impl Day {
             _ => return None,
         })
     }
+}
+
+/// Returns what a `/` stands for, unless it is quoted or escaped: a dot in German, for example.
+fn date_separator(locale: Option<Locale>) -> char {
+    let pattern = locale.map_or("", |locale| locale_match!(locale => LC_TIME::D_FMT));
+    // `%-d` is a day without a leading zero.
+    let pattern = pattern.replace("%-", "%");
+    pattern
+        .chars()
+        .find(|it| "./-".contains(*it))
+        .unwrap_or('/')
 }
 
 fn pad(number: u64, width: usize) -> String {

@@ -129,6 +129,7 @@ pub fn picture_error() -> CellWarning {
 pub fn uncalculated_formula_error() -> CellWarning {
     cell_error(
         "the formula in this cell has not been calculated",
-        "open and save the file in Excel or LibreOffice, or replace the formula with text",
+        "open and save the file in Excel, or in LibreOffice after Data > Calculate > Recalculate \
+         Hard; or replace the formula with text",
     )
 }

@@ -14,7 +14,7 @@ use crate::sheet::number_format::{Conventions, format_number, format_text};
 use crate::sheet::package::{Package, ReadError, parse_xml};
 use crate::sheet::pictures;
 use calamine::{
-    Data, DataRef, Dimensions, Reader, SheetType, SheetVisible, Style, Xlsx, XlsxError,
+    Data, DataRef, Dimensions, Hyperlink, Reader, SheetType, SheetVisible, Style, Xlsx, XlsxError,
 };
 use roxmltree::{Document, Node};
 use ssfmt::DateSystem;
@@ -38,6 +38,7 @@ pub fn read_sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError
 
     // `calamine` silently skips much that is malformed, so we also parse the XML ourselves.
     let paths = package.sheet_names_and_paths()?;
+    let is_from_script = is_saved_without_calculating(&mut package)?;
     let text_styles = TextStyles::read(&mut package)?;
     let mut workbook = workbook.map_err(|error| ReadError::Damaged(error.to_string()))?;
 
@@ -70,7 +71,13 @@ pub fn read_sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError
             size.add_part(text.len())?;
             let document = parse_xml(path, &text)?;
 
-            read_cells(&mut sheet, &mut workbook, &conventions, &mut size)?;
+            read_cells(
+                &mut sheet,
+                &mut workbook,
+                &conventions,
+                is_from_script,
+                &mut size,
+            )?;
             read_hidden_rows_and_columns(&mut sheet, &document);
             read_styles(&mut sheet, &document, &text_styles)?;
             sheet.pictures = pictures::find_in_excel_sheet(&mut package, path)?;
@@ -80,18 +87,28 @@ pub fn read_sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError
     Ok(sheets)
 }
 
+/// Whether a workbook asks to be calculated when it is opened, as those from scripts do. The editor
+/// asks for that with `true`, and keeps the results that are still right.
+fn is_saved_without_calculating(package: &mut Package<'_>) -> Result<bool, ReadError> {
+    let path = package.workbook_path()?;
+    let text = package.read_part(&path)?;
+    let document = parse_xml(&path, &text)?;
+    let mut settings = children(document.root_element(), "calcPr");
+    Ok(settings.any(|node| node.attribute("fullCalcOnLoad") == Some("1")))
+}
+
 /// Fills `sheet` with its cells.
 fn read_cells(
     sheet: &mut Sheet,
     workbook: &mut Xlsx<Cursor<&[u8]>>,
     conventions: &Conventions,
+    is_from_script: bool,
     size: &mut Size,
 ) -> Result<(), ReadError> {
     let name = sheet.name.clone();
     let damaged =
         |error: XlsxError| ReadError::Damaged(format!("the sheet `{name}` is damaged ({error})"));
     let styles = workbook.worksheet_style(&name).map_err(damaged)?;
-    let links = workbook.hyperlinks_by_sheet_name(&name).unwrap_or_default();
 
     // The library's ranges would also have all the empty cells between the others.
     let mut values = workbook.worksheet_cells_reader(&name).map_err(damaged)?;
@@ -100,21 +117,14 @@ fn read_cells(
         if *value == DataRef::Empty {
             continue;
         }
-        let mut cell = format_cell(&value.clone().into(), styles.get(position), conventions);
+        let cell = format_cell(&value.clone().into(), styles.get(position), conventions);
         size.add_cell(&cell.text)?;
-        let link = links
-            .iter()
-            .find(|link| link.contains(position.0, position.1));
-        if let Some((link, target)) = link.and_then(|link| Some((link, link.target.as_ref()?))) {
-            // Excel stores the fragment apart from the rest.
-            let address = (link.location.as_ref())
-                .map_or_else(|| target.clone(), |it| format!("{target}#{it}"));
-            size.add_cell(&address)?;
-            cell.link = Some(Link::new(&address));
-        }
         sheet.cells.insert(position, cell);
     }
     drop(values);
+
+    let links = workbook.hyperlinks_by_sheet_name(&name);
+    apply_links(sheet, &links.unwrap_or_default(), size)?;
 
     // A formula whose cell has no value was saved by a program that does not calculate.
     let mut formulas = workbook.worksheet_cells_reader(&name).map_err(damaged)?;
@@ -125,6 +135,10 @@ fn read_cells(
                 error: Some(uncalculated_formula_error()),
                 ..DisplayedCell::default()
             });
+            // Some store 0 in place of each result.
+            if is_from_script && cell.number.as_deref() == Some("0") {
+                cell.error = Some(uncalculated_formula_error());
+            }
             cell.link = Link::find_in_formula(formula.get_value()).or(cell.link.take());
             // Google Sheets and WPS store a picture in a cell as a formula.
             let name = formula.get_value().split('(').next().unwrap_or_default();
@@ -139,33 +153,71 @@ fn read_cells(
     apply_merges(sheet, &merges.unwrap_or_default())
 }
 
-/// Removes the cells that merged ones cover. LibreOffice can keep their text, which nobody sees.
-fn apply_merges(sheet: &mut Sheet, merges: &[Dimensions]) -> Result<(), ReadError> {
-    // Merges may overlap in a damaged file, so the cells that are visited count towards the limit.
+/// Gives each cell the first link that covers it.
+fn apply_links(sheet: &mut Sheet, links: &[Hyperlink], size: &mut Size) -> Result<(), ReadError> {
     let mut visited = Size::default();
-    for &Dimensions { start, end } in merges.iter().filter(|merge| merge.start <= merge.end) {
-        let mut next = (start.0, start.1.saturating_add(1));
-        while next <= end
-            && let Some((&(row, column), _)) = sheet.cells.range(next..=end).next()
-        {
-            visited.add_cell("")?;
-            next = if column < start.1 {
-                (row, start.1)
-            } else if column <= end.1 {
-                sheet.cells.remove(&(row, column));
-                (row, column)
-            } else if row < end.0 {
-                (row + 1, start.1)
-            } else {
-                break;
-            };
-        }
-
-        if let Some(cell) = sheet.cells.get_mut(&start) {
-            cell.n_merged_rows = end.0 - start.0;
+    for link in links {
+        let Some(target) = &link.target else { continue };
+        // Excel stores the fragment apart from the rest.
+        let address =
+            (link.location.as_ref()).map_or_else(|| target.clone(), |it| format!("{target}#{it}"));
+        for position in list_cells_within(sheet, link.range, &mut visited)? {
+            if let Some(cell) = sheet
+                .cells
+                .get_mut(&position)
+                .filter(|it| it.link.is_none())
+            {
+                size.add_cell(&address)?;
+                cell.link = Some(Link::new(&address));
+            }
         }
     }
     Ok(())
+}
+
+/// Removes the cells that merged ones cover. LibreOffice can keep their text, which nobody sees.
+fn apply_merges(sheet: &mut Sheet, merges: &[Dimensions]) -> Result<(), ReadError> {
+    let mut visited = Size::default();
+    for &merge in merges.iter().filter(|merge| merge.start <= merge.end) {
+        for position in list_cells_within(sheet, merge, &mut visited)? {
+            if position != merge.start {
+                sheet.cells.remove(&position);
+            }
+        }
+        if let Some(cell) = sheet.cells.get_mut(&merge.start) {
+            cell.n_merged_rows = merge.end.0 - merge.start.0;
+        }
+    }
+    Ok(())
+}
+
+/// Returns the positions of the cells in a range that have a value. Ranges may overlap in a damaged
+/// file, so the cells that are `visited` count towards the limit.
+fn list_cells_within(
+    sheet: &Sheet,
+    Dimensions { start, end }: Dimensions,
+    visited: &mut Size,
+) -> Result<Vec<(u32, u32)>, ReadError> {
+    let mut positions = Vec::new();
+    let mut next = start;
+    while next <= end
+        && let Some((&(row, column), _)) = sheet.cells.range(next..=end).next()
+    {
+        visited.add_cell("")?;
+        if (start.1..=end.1).contains(&column) {
+            positions.push((row, column));
+        }
+        next = if column < start.1 {
+            (row, start.1)
+        } else if column < end.1 {
+            (row, column + 1)
+        } else if row < end.0 {
+            (row + 1, start.1)
+        } else {
+            break;
+        };
+    }
+    Ok(positions)
 }
 
 /// Gives the cells what only their XML says: their styles, and whether their value is a picture.

@@ -6,9 +6,19 @@
 use crate::sheet::displayed_cell::{DisplayedCell, Run, Sheet, TextStyle, cell_error};
 use diagnostic::CellWarning;
 use std::fmt::Write;
+use std::ops::Range;
 
 /// The signs that can be markup anywhere in a line.
 const INLINE_SIGNS: &str = "*_`~<[]\\&|";
+/// What begins and ends the blocks whose lines are no prose: code, formulas and comments.
+const BLOCKS: [(&str, &str); 6] = [
+    ("```", "```"),
+    ("~~~", "~~~"),
+    ("$$", "$$"),
+    ("\\[", "\\]"),
+    ("\\begin{", "\\end{"),
+    ("<!--", "-->"),
+];
 
 /// Returns the Markdown of a cell of `sheet`.
 pub fn cell_to_markdown(cell: &DisplayedCell, sheet: &Sheet) -> Result<String, CellWarning> {
@@ -43,6 +53,9 @@ pub fn cell_to_markdown(cell: &DisplayedCell, sheet: &Sheet) -> Result<String, C
         if is_marked && (is_in_code || has_blocks(&run.text, &cell.text)) {
             return Err(misplaced_style_error());
         }
+        if own_address.is_some() && has_own_link(&run.text) {
+            return Err(misplaced_link_error());
+        }
         is_in_code ^= run.text.matches('`').count() % 2 == 1;
 
         let text = if cell.is_value {
@@ -61,12 +74,116 @@ pub fn cell_to_markdown(cell: &DisplayedCell, sheet: &Sheet) -> Result<String, C
     let Some(address) = address.filter(|it| needs_link(&cell.text, it)) else {
         return Ok(markdown);
     };
-    if has_blocks(&cell.text, &cell.text) {
-        return Err(misplaced_style_error());
+    let passages = find_linkable_passages(&markdown);
+    if passages.is_empty() {
+        return Err(misplaced_link_error());
     }
-    let mut linked = String::new();
-    push_lines(&mut linked, &markdown, |words| add_link(words, &address));
-    Ok(linked)
+    let (mut linked, mut copied) = (String::new(), 0);
+    for passage in passages {
+        linked += &markdown[copied..passage.start];
+        copied = passage.end;
+        linked += &add_link(&markdown[passage], &address);
+    }
+    Ok(linked + &markdown[copied..])
+}
+
+/// Returns the parts of a cell that its hyperlink can enclose without changing what they mean.
+fn find_linkable_passages(markdown: &str) -> Vec<Range<usize>> {
+    let lines = split_lines(markdown);
+    let is_rule = |line: &str| line.contains('|') && line.contains('-') && is_marker_line(line);
+    let has_table = lines.iter().any(|line| is_rule(&markdown[line.clone()]));
+
+    let mut passages: Vec<Range<usize>> = Vec::new();
+    let mut open_block = None;
+    let mut is_in_paragraph = false;
+    for range in lines {
+        let line = markdown[range.clone()].trim_end();
+        let words = skip_markers(line.trim_start());
+        let is_prose = !touches_block(words, &mut open_block)
+            && !is_marker_line(words)
+            && !(has_table && words.contains('|'))
+            && !has_own_link(words);
+
+        // Emphasis may span the lines of a paragraph, so they get one link.
+        let is_plain = is_prose && words == line;
+        let end = range.start + line.len();
+        match passages.last_mut() {
+            Some(last) if is_in_paragraph && is_plain => last.end = end,
+            _ if is_prose => passages.push(end - words.len()..end),
+            _ => {}
+        }
+        is_in_paragraph = is_plain;
+    }
+    passages
+}
+
+/// Returns the ranges between line breaks, which may be written as `<br>` outside of code.
+fn split_lines(markdown: &str) -> Vec<Range<usize>> {
+    let mut lines = Vec::new();
+    let (mut start, mut is_in_code) = (0, false);
+    for (offset, sign) in markdown.match_indices(['\n', '<', '`']) {
+        let rest = &markdown[offset..];
+        is_in_code = sign != "\n" && is_in_code != (sign == "`");
+        let is_next = |it: &&str| {
+            rest.get(..it.len())
+                .is_some_and(|s| s.eq_ignore_ascii_case(it))
+        };
+        let is_fence = markdown[start..].starts_with("```");
+        if let Some(line_break) = ["\n", "<br>", "<br/>", "<br />"].into_iter().find(is_next)
+            && (!is_in_code || is_fence)
+        {
+            lines.push(start..offset);
+            (start, is_in_code) = (offset + line_break.len(), false);
+        }
+    }
+    lines.push(start..markdown.len());
+    lines
+}
+
+/// Whether a line is part of one of [`BLOCKS`]. `open` has the one that it is in, and how deep.
+fn touches_block(line: &str, open: &mut Option<(usize, usize)>) -> bool {
+    let starts_here = || Some((BLOCKS.iter().position(|it| line.contains(it.0))?, 0));
+    let Some((index, depth)) = open.or_else(starts_here) else {
+        return false;
+    };
+    let (start, end) = BLOCKS[index];
+    let depth = depth + line.matches(start).count();
+    let depth = if start == end {
+        depth % 2
+    } else {
+        depth.saturating_sub(line.matches(end).count())
+    };
+    *open = (depth > 0).then_some((index, depth));
+    true
+}
+
+/// Whether a line has no words of its own: it is empty, a pause, the start of a column or a box, or
+/// a rule. The package `deck` gives them their meaning.
+fn is_marker_line(line: &str) -> bool {
+    let is_pause = line == ". . ." || line == "\\pause";
+    let is_rule = line.contains("--") || line.contains('|');
+    line.is_empty()
+        || is_pause
+        || line == ">"
+        || line.starts_with("::")
+        || line.starts_with("[!") && !line.starts_with("[![")
+        || is_rule && line.chars().all(|sign| "|-: ".contains(sign))
+}
+
+/// Whether a text has a link, or defines one or a footnote. Links cannot be nested.
+fn has_own_link(text: &str) -> bool {
+    let has_address_among_words = text.contains("://") && text.trim().contains(' ');
+    text.matches("](").count() > text.matches("![").count()
+        || text.contains("<a ")
+        || text.starts_with('[') && text.contains("]:")
+        || has_address_among_words
+}
+
+fn misplaced_link_error() -> CellWarning {
+    cell_error(
+        "this hyperlink is only on a table, code, a formula or a line with another link",
+        "remove it, and write `[text](address)` where it belongs",
+    )
 }
 
 /// Whether a part of a cell has a code fence or the lines of a table, which no tag can enclose.
@@ -87,10 +204,16 @@ fn push_lines(markdown: &mut String, text: &str, mark: impl Fn(&str) -> String) 
     for line in text.split_inclusive('\n') {
         let is_line_start = markdown.is_empty() || markdown.ends_with('\n');
         let rest = line.trim_start();
-        let rest = skip_marker(rest).filter(|_| is_line_start).unwrap_or(rest);
+        let rest = if is_line_start {
+            skip_markers(rest)
+        } else {
+            rest
+        };
         let words = rest.trim_end();
         *markdown += &line[..line.len() - rest.len()];
-        if !words.is_empty() {
+        if words.is_empty() || is_line_start && is_marker_line(words) {
+            *markdown += words;
+        } else {
             *markdown += &mark(words);
         }
         *markdown += &rest[words.len()..];
@@ -102,13 +225,16 @@ fn needs_link(text: &str, address: &str) -> bool {
     !address.starts_with('#') && !text.contains(address.trim_end_matches('/'))
 }
 
-/// Returns the text of a list item, a heading or a quotation.
-fn skip_marker(line: &str) -> Option<&str> {
-    let (marker, words) = line.split_once(' ')?;
-    let is_marker = is_item_number(marker)
-        || ["-", "+", "*", "•", ">"].contains(&marker)
-        || marker.bytes().all(|it| it == b'#');
-    is_marker.then(|| words.trim_start())
+/// Returns a line without the markers of list items, headings and quotations.
+fn skip_markers(mut line: &str) -> &str {
+    while let Some((marker, words)) = line.split_once(' ')
+        && (is_item_number(marker)
+            || ["-", "+", "*", "•", ">"].contains(&marker)
+            || marker.bytes().all(|it| it == b'#'))
+    {
+        line = words.trim_start();
+    }
+    line
 }
 
 fn is_item_number(word: &str) -> bool {

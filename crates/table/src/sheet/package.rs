@@ -91,10 +91,13 @@ impl<'b> Package<'b> {
         let document = parse_xml(&rels_path, &text)?;
         let links = document.descendants().filter_map(|link| {
             let path = resolve_target_path(folder, link.attribute("Target")?);
+            // A sheet may have thousands of hyperlinks, which are no parts.
+            let is_part = link.attribute("TargetMode") != Some("External");
+            let stored = is_part.then(|| self.find_part(&path)).flatten();
             Some(Relationship {
                 id: link.attribute("Id")?.to_string(),
                 kind: link.attribute("Type")?.rsplit('/').next()?.to_string(),
-                path: self.find_part(&path).unwrap_or(path),
+                path: stored.unwrap_or(path),
             })
         });
         Ok(links.collect())
