@@ -6,11 +6,16 @@
 
 use crate::code::highlight::escape_html;
 use crate::links;
+use sha2::{Digest, Sha256};
 use svg::node::Attributes;
 use svg::node::element::tag::Type;
 use svg::parser::{Event, Parser};
 
 const GROUP_START: &[u8] = b"<g id=\"page-text\"";
+/// The start of the file name of an image that several pages link to.
+pub const IMAGE_PREFIX: &str = "page-image-";
+/// The number of hexadecimal digits that follow it.
+pub const IMAGE_ID_DIGITS: usize = 16;
 /// The number of a page that a newer PDF no longer has.
 pub const DROPPED: usize = 0;
 
@@ -51,6 +56,17 @@ pub fn split_page(file: &[u8]) -> Option<(&[u8], &[u8])> {
     }
     let start = memchr::memmem::rfind(file, GROUP_START)?;
     Some(file.split_at(start))
+}
+
+/// Returns the name that the file of the image with this `data:` URL has beside the pages.
+pub fn image_file_name(data_url: &[u8]) -> String {
+    let hash = Sha256::digest(data_url);
+    let id: String = hash[..IMAGE_ID_DIGITS / 2]
+        .iter()
+        .map(|byte| format!("{byte:02x}"))
+        .collect();
+    let is_jpeg = data_url.starts_with(b"data:image/jpeg");
+    format!("{IMAGE_PREFIX}{id}.{}", if is_jpeg { "jpg" } else { "png" })
 }
 
 /// Returns an imported page with the number [`DROPPED`].

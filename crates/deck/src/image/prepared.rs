@@ -8,7 +8,7 @@
 use crate::code::highlight::escape_html;
 use crate::image::raster_image::detect_format_and_size;
 use crate::image::strip::svg::ImageError;
-use crate::image::strip::{find_orientation, strip_metadata};
+use crate::image::strip::{NESTING_MAX, find_orientation, strip_metadata};
 use crate::image::{find_image_file, is_full_path, path_in_deck, svg_image};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -323,6 +323,10 @@ fn describe_error(name: &str, error: ImageError) -> (String, Help) {
             "has no size, so browsers would cut it off".to_string(),
             "add the size of the drawing to its `<svg>` tag, as in `viewBox=\"0 0 800 600\"`, or \
              export it as PNG",
+        ),
+        ImageError::TooDeep => (
+            format!("has images embedded in one another more than {NESTING_MAX} deep"),
+            "export the drawing as PNG",
         ),
         ImageError::TooLarge(limit) => (
             format!("links to more than {limit}"),

@@ -17,6 +17,7 @@ mod tests;
 
 pub(super) use raster::find_orientation;
 
+use self::svg::ImageError;
 use base64::Engine;
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use base64::prelude::BASE64_STANDARD;
@@ -25,7 +26,7 @@ use memchr::memmem;
 use percent_encoding::percent_decode_str;
 
 /// How deep images may be embedded in one another.
-const NESTING_MAX: usize = 8;
+pub(super) const NESTING_MAX: usize = 8;
 /// Decodes what browsers decode.
 const LENIENT_BASE64: GeneralPurpose = GeneralPurpose::new(
     &base64::alphabet::STANDARD,
@@ -39,24 +40,25 @@ const LENIENT_BASE64: GeneralPurpose = GeneralPurpose::new(
 ///
 /// Returns `None` for a file that cannot be read as PNG, JPEG, GIF, WebP, AVIF or SVG.
 pub fn strip_metadata(bytes: &[u8]) -> Option<Vec<u8>> {
-    strip_nested(bytes, 0)
+    strip_nested(bytes, 0).ok()?
 }
 
-/// `nesting` is the number of images around this one.
-fn strip_nested(bytes: &[u8], nesting: usize) -> Option<Vec<u8>> {
-    match imagesize::image_type(bytes) {
+/// `nesting` is the number of images around this one. The only error is that there are too many.
+fn strip_nested(bytes: &[u8], nesting: usize) -> Result<Option<Vec<u8>>, ImageError> {
+    Ok(match imagesize::image_type(bytes) {
         Ok(ImageType::Gif) => raster::strip_gif(bytes),
         Ok(ImageType::Heif(Compression::Av1)) => avif::strip(bytes),
         Ok(ImageType::Jpeg) => Some(raster::strip_jpeg(bytes)),
         Ok(ImageType::Png) => raster::strip_png(bytes),
         Ok(ImageType::Webp) => raster::strip_webp(bytes),
-        _ if nesting > NESTING_MAX => None,
         _ => {
-            let text = std::str::from_utf8(bytes).ok()?;
-            let stripped = svg::strip(text, nesting, &mut |url| shorten_full_path(url).into());
-            stripped.ok().map(String::into_bytes)
+            let text = std::str::from_utf8(bytes).unwrap_or_default();
+            match svg::strip(text, nesting, &mut |url| shorten_full_path(url).into()) {
+                Err(ImageError::TooDeep) => return Err(ImageError::TooDeep),
+                stripped => stripped.ok().map(String::into_bytes),
+            }
         }
-    }
+    })
 }
 
 /// A full path names the author's folders, and a linked image is also found by its file name.
@@ -75,10 +77,11 @@ fn file_name(url: &str) -> &str {
 
 /// Applies [`strip_metadata`] to each image that a style sheet or a template has as a `data:` URL.
 pub fn strip_embedded_images(text: &str) -> String {
-    strip_data_urls(text, 0)
+    replace_data_urls(text, |url| strip_data_url(url, 0).ok()?)
 }
 
-fn strip_data_urls(text: &str, nesting: usize) -> String {
+/// Replaces each `data:` URL for which `replace` returns another.
+fn replace_data_urls(text: &str, mut replace: impl FnMut(&str) -> Option<String>) -> String {
     let mut output = String::new();
     let mut end = 0;
     for start in memmem::find_iter(text.as_bytes(), b"data:") {
@@ -94,7 +97,7 @@ fn strip_data_urls(text: &str, nesting: usize) -> String {
         let url = &rest[..length.unwrap_or(rest.len())];
         // A template may fill in a part of a drawing.
         let is_whole = !url.contains("{{") && !url.contains("{%");
-        let stripped = is_whole.then(|| strip_data_url(url, nesting)).flatten();
+        let stripped = is_whole.then(|| replace(url)).flatten();
         output += &text[end..start];
         output += stripped.as_deref().unwrap_or(url);
         end = start + url.len();
@@ -103,7 +106,21 @@ fn strip_data_urls(text: &str, nesting: usize) -> String {
 }
 
 /// Returns `None` if the URL does not hold an image.
-fn strip_data_url(url: &str, nesting: usize) -> Option<String> {
+fn strip_data_url(url: &str, nesting: usize) -> Result<Option<String>, ImageError> {
+    let Some((media_type, bytes)) = decode_data_url(url) else {
+        return Ok(None);
+    };
+    // A Windows bitmap has nothing but pixels and colours.
+    let stripped = if bytes.starts_with(b"BM") {
+        Some(bytes)
+    } else {
+        strip_nested(&bytes, nesting + 1)?
+    };
+    Ok(stripped.map(|bytes| format!("{media_type};base64,{}", BASE64_STANDARD.encode(bytes))))
+}
+
+/// Returns the start of a `data:` URL up to the end of its media type, and its data.
+fn decode_data_url(url: &str) -> Option<(&str, Vec<u8>)> {
     let (header, data) = url.split_once(',')?;
     let media_type = header.split(';').next()?;
     let unescape = || percent_decode_str(data).collect::<Vec<u8>>();
@@ -118,15 +135,7 @@ fn strip_data_url(url: &str, nesting: usize) -> Option<String> {
     } else {
         unescape()
     };
-
-    // A Windows bitmap has nothing but pixels and colours.
-    let stripped = if bytes.starts_with(b"BM") {
-        bytes
-    } else {
-        strip_nested(&bytes, nesting + 1)?
-    };
-    let data = BASE64_STANDARD.encode(stripped);
-    Some(format!("{media_type};base64,{data}"))
+    Some((media_type, bytes))
 }
 
 /// Reads an unsigned number whose most significant byte comes first.

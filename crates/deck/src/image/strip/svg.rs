@@ -3,7 +3,7 @@
 use super::svg_geometry::Coordinates;
 use super::svg_shown::{Role, SVG, ShownNodes, XLINK, own_text};
 use super::svg_styles::remove_comments;
-use super::{strip_data_url, strip_data_urls};
+use super::{NESTING_MAX, replace_data_urls, strip_data_url};
 use crate::image::pdf_page;
 use memchr::memmem;
 use roxmltree::{Attribute, Document, NS_XML_URI, Node, ParsingOptions};
@@ -41,6 +41,8 @@ pub(crate) enum ImageError {
     Missing(String),
     /// It is an SVG that does not say how large it is.
     NoSize,
+    /// It has images in images, more than [`NESTING_MAX`] deep.
+    TooDeep,
     /// It links to more than this.
     TooLarge(String),
 }
@@ -55,10 +57,16 @@ pub(crate) fn strip(
     let page = pdf_page::split_page(text.as_bytes());
     if page.is_some_and(|(drawing, _)| is_as_imported(drawing)) {
         // Git may check an SVG out with CRLF on Windows. The page must be the same everywhere.
-        return Ok(text.replace("\r\n", "\n"));
+        return Ok(replace_links_in_page(
+            &text.replace("\r\n", "\n"),
+            replace_link,
+        ));
     }
 
     let document = parse(text)?;
+    if nesting > NESTING_MAX {
+        return Err(ImageError::TooDeep);
+    }
     // Slides keep the shape of an image. Anything else may give it a wider or taller box, in which
     // browsers also show what lies beside its canvas.
     let canvas = Coordinates::within_root(document.root_element()).filter(|_| nesting == 0);
@@ -68,9 +76,29 @@ pub(crate) fn strip(
         nesting,
         replace_link,
         output: String::new(),
+        error: None,
     };
     writer.write_element(document.root_element(), "");
-    Ok(writer.output)
+    writer.error.map_or(Ok(writer.output), Err)
+}
+
+/// Replaces the links of an imported page to the images that it shares with other pages.
+fn replace_links_in_page(page: &str, replace_link: &mut dyn FnMut(&str) -> String) -> String {
+    let start_of_link = format!("href=\"{}", pdf_page::IMAGE_PREFIX);
+    let mut output = String::new();
+    let mut copied = 0;
+    for found in memmem::find_iter(page.as_bytes(), &start_of_link) {
+        let start = found + "href=\"".len();
+        // A link that can be clicked has no prefix.
+        if page[..found].ends_with("xlink:")
+            && start >= copied
+            && let Some((name, _)) = page[start..].split_once('"')
+        {
+            output.extend([&page[copied..start], &replace_link(name)]);
+            copied = start + name.len();
+        }
+    }
+    output + &page[copied..]
 }
 
 /// Whether a page from a PDF has no sign of later editing. The import writes only what is shown,
@@ -139,6 +167,8 @@ struct Writer<'a, 'i> {
     nesting: usize,
     replace_link: &'a mut dyn FnMut(&str) -> String,
     output: String,
+    /// Why an embedded image is refused.
+    error: Option<ImageError>,
 }
 
 impl Writer<'_, '_> {
@@ -218,7 +248,9 @@ impl Writer<'_, '_> {
             "href" | "src" => self.strip_url(element, value.trim()).into(),
             "style" => self.strip_css(value).into(),
             // An animation may go through several images.
-            "from" | "to" | "values" => strip_data_urls(value, self.nesting).into(),
+            "from" | "to" | "values" => {
+                replace_data_urls(value, |url| self.strip_embedded(url)).into()
+            }
             _ => value.into(),
         };
         self.write_attribute(full_name, &value);
@@ -232,7 +264,8 @@ impl Writer<'_, '_> {
             // Nothing in an image can be clicked, but a link has its own colour.
             "a" => "#".to_string(),
             _ if url.starts_with('#') => url.to_string(),
-            _ if is_data => strip_data_url(url, self.nesting)
+            _ if is_data => self
+                .strip_embedded(url)
                 .unwrap_or_else(|| url.split_inclusive(',').take(1).collect()),
             "image" | "feImage" => (self.replace_link)(url),
             // Browsers load nothing for an image.
@@ -240,8 +273,15 @@ impl Writer<'_, '_> {
         }
     }
 
-    fn strip_css(&self, css: &str) -> String {
-        strip_data_urls(&remove_comments(css), self.nesting)
+    fn strip_css(&mut self, css: &str) -> String {
+        replace_data_urls(&remove_comments(css), |url| self.strip_embedded(url))
+    }
+
+    fn strip_embedded(&mut self, url: &str) -> Option<String> {
+        strip_data_url(url, self.nesting).unwrap_or_else(|error| {
+            self.error = Some(error);
+            None
+        })
     }
 
     fn write_attribute(&mut self, name: &str, value: &str) {

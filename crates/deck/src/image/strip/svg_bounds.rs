@@ -71,9 +71,9 @@ impl Bounds {
     /// Returns the bounds of a child of the element that has these, or `None` if it has none.
     pub fn of_child(&self, child: Node<'_, '_>, sheets: &Sheets) -> Option<Bounds> {
         let mut declarations = Vec::new();
-        sheets.for_each_declaration(child, true, |property, value, rank, is_certain| {
+        sheets.for_each_declaration(child, |property, value, rank, is_certain| {
             declarations.push(Declaration::new(property, value, rank, is_certain));
-        });
+        })?;
         // The font comes first, because other lengths depend on it. The strongest comes last.
         declarations.sort_by_key(|declaration| (!declaration.is_font_size(), declaration.rank));
 

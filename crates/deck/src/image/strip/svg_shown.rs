@@ -79,6 +79,8 @@ struct NodeState {
     style: Style,
     /// Whether its shape may matter to an ancestor, even if it is not seen.
     is_shape_needed: bool,
+    /// Whether something in it may be visible, even if it inherits that it is not.
+    may_turn_visible: bool,
     is_kept: bool,
     /// Whether it has been searched, by the two properties of a [`Visit`].
     is_searched: [[bool; 2]; 2],
@@ -144,6 +146,7 @@ impl<'a, 'i> ShownNodes<'a, 'i> {
                 shown.state_mut(child).is_shape_needed = is_needed;
             }
         }
+        shown.mark_what_may_turn_visible(document);
 
         let drawing = Drawing {
             sheets: &shown.sheets,
@@ -184,6 +187,7 @@ impl<'a, 'i> ShownNodes<'a, 'i> {
             role,
             style: Style::default(),
             is_shape_needed: false,
+            may_turn_visible: false,
             is_kept: false,
             is_searched: Default::default(),
         });
@@ -220,6 +224,26 @@ impl<'a, 'i> ShownNodes<'a, 'i> {
         // An animation of another element runs wherever it stands.
         if linked.is_some() {
             self.pending.push((animation, BY_REFERENCE));
+        }
+    }
+
+    /// An element can be visible within an invisible one, also within a copy that `use` makes.
+    fn mark_what_may_turn_visible(&mut self, document: &'a Document<'i>) {
+        let turns_visible = |state: &NodeState| state.style.hides("visibility") == Some(false);
+        let index = |node: Node<'_, '_>| node.id().get_usize();
+        // Backwards, every node comes before its parent.
+        let mut has_visible_copy = vec![false; self.states.len()];
+        for node in document.descendants().rev() {
+            has_visible_copy[index(node)] = turns_visible(self.state(node))
+                || node.has_tag_name("use")
+                || node.children().any(|child| has_visible_copy[index(child)]);
+        }
+        for node in document.descendants().rev() {
+            self.state_mut(node).may_turn_visible = turns_visible(self.state(node))
+                || (self.linked_node(node)).is_some_and(|linked| has_visible_copy[index(linked)])
+                || node
+                    .children()
+                    .any(|child| self.state(child).may_turn_visible);
         }
     }
 
@@ -272,20 +296,10 @@ impl<'a, 'i> ShownNodes<'a, 'i> {
 
     /// Whether a graphic is transparent, invisible or blank, and its size matters to nothing else.
     fn is_unseen(&self, graphic: Node<'_, '_>, visit: Visit) -> bool {
-        let turns_visible = |node| self.state(node).style.hides("visibility") == Some(false);
-        // An element can be visible within an invisible one, also within a copy that `use` makes.
-        let may_be_visible = |node| {
-            let mut copied = self
-                .linked_node(node)
-                .into_iter()
-                .flat_map(|n| n.descendants());
-            turns_visible(node)
-                || copied.any(|node| turns_visible(node) || node.has_tag_name("use"))
-        };
         let is_transparent = self.state(graphic).style.hides("opacity") == Some(true);
         let is_blank = visit.is_in_place && self.blank.contains(&graphic.id());
-        let is_invisible = || visit.is_invisible && !graphic.descendants().any(may_be_visible);
-        (is_transparent || is_blank || is_invisible()) && !self.state(graphic).is_shape_needed
+        let is_invisible = visit.is_invisible && !self.state(graphic).may_turn_visible;
+        (is_transparent || is_blank || is_invisible) && !self.state(graphic).is_shape_needed
     }
 
     fn follow_references(&mut self, node: Node<'a, 'i>) {

@@ -7,9 +7,12 @@
 use cssparser::{ParseError, Parser, Token};
 use roxmltree::Node;
 use rustc_hash::{FxHashMap, FxHashSet};
+use std::cell::OnceCell;
 
 /// The properties that hide an element.
 const HIDING: [&str; 3] = ["display", "visibility", "opacity"];
+/// The most different declarations of one selector that are read for each element that it matches.
+const DECLARATIONS_MAX: usize = 200;
 
 /// Orders declarations as the cascade does: by their origin, then by their specificity.
 pub(super) type Rank = (u8, usize);
@@ -21,7 +24,7 @@ const IMPORTANT: u8 = 2;
 const ANIMATION: Rank = (5, 0);
 
 /// What the styles of one element do.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub(super) struct Style {
     /// For each of [`HIDING`], the rank of the strongest declaration and whether it hides.
     strongest: [Option<(Rank, bool)>; 3],
@@ -73,7 +76,7 @@ impl Style {
 }
 
 /// What a selector demands of the element itself.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, PartialEq, Eq, Hash)]
 struct Selector {
     /// Such as `g`, `.answer` and `#layer1`.
     names: Vec<String>,
@@ -81,19 +84,112 @@ struct Selector {
     is_conditional: bool,
 }
 
+impl Selector {
+    fn specificity(&self) -> usize {
+        let weigh = |name: &String| match name.chars().next() {
+            Some('#') => 1 << 16,
+            Some('.') => 1 << 8,
+            _ => 1,
+        };
+        self.names.iter().map(weigh).fold(0, usize::saturating_add)
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Hash)]
 struct Declaration {
-    selector: Selector,
     property: String,
     value: String,
+    /// Whether it is in an at-rule within its rule.
+    is_conditional: bool,
+}
+
+/// What a declaration does to a [`Style`]. There are only a few dozen effects.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+struct Effect {
+    on_default: Style,
+    is_visibility: bool,
+    is_animation: bool,
+    is_conditional: bool,
+}
+
+impl Declaration {
+    fn effect(&self) -> Effect {
+        let mut on_default = Style::default();
+        on_default.declare(&self.property, &self.value, (RULE, 0), true);
+        Effect {
+            on_default,
+            is_visibility: self.property == "visibility",
+            is_animation: is_animation(&self.property),
+            is_conditional: self.is_conditional,
+        }
+    }
+}
+
+/// The indices of the declarations of some rules, without those that a later one repeats. Its size
+/// is limited, so the time for an element does not grow with the number of rules.
+#[derive(Default)]
+struct Summary {
+    /// The last declaration with each effect.
+    by_effect: FxHashMap<Effect, usize>,
+    /// The last copy of each declaration by its first, up to one more than [`DECLARATIONS_MAX`].
+    by_text: FxHashMap<usize, usize>,
+}
+
+impl Summary {
+    fn add_effect(&mut self, effect: Effect, index: usize) {
+        let last = self.by_effect.entry(effect).or_default();
+        *last = index.max(*last);
+    }
+
+    fn add_text(&mut self, first_copy: usize, index: usize) {
+        if self.is_complete() {
+            let last = self.by_text.entry(first_copy).or_default();
+            *last = index.max(*last);
+        }
+    }
+
+    fn merge(&mut self, other: &Summary) {
+        for (effect, index) in &other.by_effect {
+            self.add_effect(*effect, *index);
+        }
+        for (first_copy, index) in &other.by_text {
+            self.add_text(*first_copy, *index);
+        }
+    }
+
+    fn is_complete(&self) -> bool {
+        self.by_text.len() <= DECLARATIONS_MAX
+    }
+}
+
+/// A selector, and all rules that have it.
+struct Target {
+    selector: Selector,
+    rules: Vec<usize>,
+    /// That of its rules, once an element has matched.
+    summary: OnceCell<Summary>,
+}
+
+/// Where a block of a style sheet stands.
+#[derive(Clone, Copy)]
+struct Place {
+    /// Whether the rules in it may not apply.
+    is_conditional: bool,
+    is_at_rule: bool,
+    is_keyframes: bool,
 }
 
 /// The style sheets of an SVG.
 #[derive(Default)]
 pub(super) struct Sheets {
     declarations: Vec<Declaration>,
-    /// The indices of the declarations by the last name in their selector, or by an empty name.
+    first_copies: FxHashMap<Declaration, usize>,
+    rules: Vec<Summary>,
+    targets: Vec<Target>,
+    target_indices: FxHashMap<Selector, usize>,
+    /// The indices of the targets by one of the names in their selector, or by an empty name.
     by_name: FxHashMap<String, Vec<usize>>,
-    /// The properties that some `@keyframes` change.
+    /// The properties that some `@keyframes` change, as far as they matter for a [`Style`].
     animated: FxHashSet<String>,
     /// The ids that selectors name.
     pub ids: FxHashSet<String>,
@@ -107,17 +203,16 @@ impl Sheets {
     /// Adds a style sheet. A conditional one only applies to some media.
     pub fn add(&mut self, css: &str, is_conditional: bool) {
         let css = remove_comments(css).replace("/**/", "");
-        self.add_block(&mut Parser::new(&css), &[], is_conditional, false);
+        let place = Place {
+            is_conditional,
+            is_at_rule: false,
+            is_keyframes: false,
+        };
+        self.add_block(&mut Parser::new(&css), &mut Summary::default(), place);
     }
 
-    /// Reads the declarations and rules in a block of `outer`. The parser limits the recursion.
-    fn add_block(
-        &mut self,
-        parser: &mut Parser<'_>,
-        outer: &[Selector],
-        is_conditional: bool,
-        is_keyframes: bool,
-    ) {
+    /// Reads the declarations and rules in a block of `rule`. The parser limits the recursion.
+    fn add_block(&mut self, parser: &mut Parser<'_>, rule: &mut Summary, place: Place) {
         let mut start = parser.position();
         loop {
             let before = parser.position();
@@ -125,25 +220,26 @@ impl Sheets {
             let text = parser.slice(start..before).trim();
             match token {
                 None | Some(Token::Semicolon) => {
-                    self.add_declaration(text, outer, is_keyframes);
+                    self.add_declaration(text, rule, place);
                     if token.is_none() {
                         return;
                     }
                 }
                 Some(Token::CurlyBracketBlock) => {
                     let is_at_rule = text.starts_with('@');
-                    let is_keyframes = is_keyframes || (is_at_rule && text.contains("keyframes"));
-                    let mut selectors = if is_at_rule {
-                        outer.to_vec()
-                    } else {
-                        self.parse_selectors(text)
+                    let within = Place {
+                        is_conditional: true,
+                        is_at_rule,
+                        is_keyframes: place.is_keyframes
+                            || (is_at_rule && text.contains("keyframes")),
                     };
-                    for selector in &mut selectors {
-                        selector.is_conditional |= is_conditional;
+                    if is_at_rule {
+                        parse_block(parser, |inner| self.add_block(inner, rule, within));
+                    } else {
+                        let mut own = Summary::default();
+                        parse_block(parser, |inner| self.add_block(inner, &mut own, within));
+                        self.add_rule(text, own, place.is_conditional);
                     }
-                    parse_block(parser, |inner| {
-                        self.add_block(inner, &selectors, true, is_keyframes);
-                    });
                 }
                 Some(token) => {
                     self.note_attributes(parser, &token);
@@ -178,26 +274,61 @@ impl Sheets {
         });
     }
 
-    fn add_declaration(&mut self, text: &str, selectors: &[Selector], is_keyframes: bool) {
+    fn add_declaration(&mut self, text: &str, rule: &mut Summary, place: Place) {
         let Some((property, value)) = text.split_once(':') else {
             return;
         };
         let property = property.trim().to_ascii_lowercase();
-        if is_keyframes {
-            self.animated.insert(property);
+        if place.is_keyframes {
+            let mut style = Style::default();
+            style.animate(&property);
+            if style != Style::default() {
+                self.animated.insert(property);
+            }
             return;
         }
-        for selector in selectors {
-            let name = selector.names.last().cloned().unwrap_or_default();
-            let indices = self.by_name.entry(name).or_default();
-            indices.push(self.declarations.len());
-            self.declarations.push(Declaration {
-                selector: selector.clone(),
-                property: property.clone(),
-                // Only its start matters, and it may be a whole font.
-                value: value.trim().chars().take(40).collect(),
-            });
+        let declaration = Declaration {
+            property,
+            // Only its start matters, and it may be a whole font.
+            value: value.trim().chars().take(40).collect(),
+            is_conditional: place.is_at_rule,
+        };
+        let index = self.declarations.len();
+        let first = *self
+            .first_copies
+            .entry(declaration.clone())
+            .or_insert(index);
+        rule.add_effect(declaration.effect(), index);
+        rule.add_text(first, index);
+        self.declarations.push(declaration);
+    }
+
+    fn add_rule(&mut self, selectors: &str, rule: Summary, is_conditional: bool) {
+        for mut selector in self.parse_selectors(selectors) {
+            selector.is_conditional |= is_conditional;
+            let known = self.target_indices.get(&selector).copied();
+            let index = known.unwrap_or_else(|| self.add_target(selector));
+            self.targets[index].rules.push(self.rules.len());
         }
+        self.rules.push(rule);
+    }
+
+    fn add_target(&mut self, selector: Selector) -> usize {
+        let index = self.targets.len();
+        // Under its rarest name, the fewest elements have to try it.
+        let count = |name: &&String| self.by_name.get(*name).map_or(0, Vec::len);
+        let name = selector.names.iter().rev().min_by_key(count).cloned();
+        self.by_name
+            .entry(name.unwrap_or_default())
+            .or_default()
+            .push(index);
+        self.target_indices.insert(selector.clone(), index);
+        self.targets.push(Target {
+            selector,
+            rules: Vec::new(),
+            summary: OnceCell::new(),
+        });
+        index
     }
 
     fn parse_selectors(&mut self, text: &str) -> Vec<Selector> {
@@ -235,21 +366,48 @@ impl Sheets {
     /// Applies the attributes of an element, the rules that may match it, and its inline style.
     pub fn compute_style(&self, element: Node<'_, '_>, is_svg: bool) -> Style {
         let mut style = Style::default();
-        self.for_each_declaration(element, is_svg, |property, value, rank, is_certain| {
-            if property.ends_with("animation") || property.ends_with("animation-name") {
-                self.animated.iter().for_each(|name| style.animate(name));
-            }
-            style.declare(property, value, rank, is_certain);
-        });
+        let mut found = Vec::new();
+        for (selector, summary) in self.find_rules(element) {
+            found.extend(summary.by_effect.values().map(|index| (*index, selector)));
+        }
+        self.cascade(
+            element,
+            is_svg,
+            found,
+            |property, value, rank, is_certain| {
+                if is_animation(property) {
+                    self.animated.iter().for_each(|name| style.animate(name));
+                }
+                style.declare(property, value, rank, is_certain);
+            },
+        );
         style
     }
 
-    /// Calls `declare` with each property that may be set for an element, with its value and rank,
-    /// and with whether it is certain to apply.
+    /// Calls `declare` with each property that may be set for an element of SVG, with its value and
+    /// rank, and with whether it is certain to apply. Returns `None` if there are too many.
     pub fn for_each_declaration(
         &self,
         element: Node<'_, '_>,
+        declare: impl FnMut(&str, &str, Rank, bool),
+    ) -> Option<()> {
+        let mut found = Vec::new();
+        for (selector, summary) in self.find_rules(element) {
+            if !summary.is_complete() {
+                return None;
+            }
+            found.extend(summary.by_text.values().map(|index| (*index, selector)));
+        }
+        self.cascade(element, true, found, declare);
+        Some(())
+    }
+
+    /// Declares the attributes of an element, the declarations in `found`, and its inline style.
+    fn cascade(
+        &self,
+        element: Node<'_, '_>,
         is_svg: bool,
+        mut found: Vec<(usize, &Selector)>,
         mut declare: impl FnMut(&str, &str, Rank, bool),
     ) {
         let mut inline = "";
@@ -262,30 +420,20 @@ impl Sheets {
                 _ => {}
             }
         }
-        for declaration in self.find_declarations(element) {
-            let Selector {
-                names,
-                is_conditional,
-            } = &declaration.selector;
-            let weigh = |name: &String| match name.chars().next() {
-                Some('#') => 1 << 16,
-                Some('.') => 1 << 8,
-                _ => 1,
+        found.sort_by_key(|(index, _)| *index);
+        for (index, selector) in found {
+            let declaration = &self.declarations[index];
+            let is_certain = !selector.is_conditional && !declaration.is_conditional;
+            let specificity = if is_certain {
+                selector.specificity()
+            } else {
+                usize::MAX
             };
-            let specificity = names.iter().map(weigh).fold(0, usize::saturating_add);
-            let rank = (
-                RULE,
-                if *is_conditional {
-                    usize::MAX
-                } else {
-                    specificity
-                },
-            );
             declare(
                 &declaration.property,
                 &declaration.value,
-                rank,
-                !is_conditional,
+                (RULE, specificity),
+                is_certain,
             );
         }
         for declaration in remove_comments(inline).replace("/**/", "").split(';') {
@@ -300,8 +448,8 @@ impl Sheets {
         }
     }
 
-    /// Returns the declarations that may apply to an element, in their order.
-    fn find_declarations(&self, element: Node<'_, '_>) -> Vec<&Declaration> {
+    /// Returns the selectors that may match an element, each with what its rules declare.
+    fn find_rules(&self, element: Node<'_, '_>) -> Vec<(&Selector, &Summary)> {
         if self.declarations.is_empty() {
             return Vec::new();
         }
@@ -309,15 +457,33 @@ impl Sheets {
         names.extend(plain_attribute(element, "id").map(|id| format!("#{id}")));
         let classes = plain_attribute(element, "class").unwrap_or_default();
         names.extend(classes.split_whitespace().map(|class| format!(".{class}")));
+        names.sort_unstable();
+        names.dedup();
 
+        let has_name = |name: &String| names.binary_search(name).is_ok();
         let indices = names.iter().filter_map(|name| self.by_name.get(name));
-        let mut indices: Vec<usize> = indices.flatten().copied().collect();
-        indices.sort_unstable();
-        let candidates = indices.into_iter().map(|index| &self.declarations[index]);
-        candidates
-            .filter(|found| found.selector.names.iter().all(|name| names.contains(name)))
+        (indices.flatten().map(|index| &self.targets[*index]))
+            .filter(|target| target.selector.names.iter().all(has_name))
+            .map(|target| (&target.selector, self.summarize(target)))
             .collect()
     }
+
+    fn summarize<'s>(&'s self, target: &'s Target) -> &'s Summary {
+        if let [only] = target.rules[..] {
+            return &self.rules[only];
+        }
+        target.summary.get_or_init(|| {
+            let mut summary = Summary::default();
+            for index in &target.rules {
+                summary.merge(&self.rules[*index]);
+            }
+            summary
+        })
+    }
+}
+
+fn is_animation(property: &str) -> bool {
+    property.ends_with("animation") || property.ends_with("animation-name")
 }
 
 /// Takes `!important` from a value, and adds it to its rank.

@@ -265,6 +265,34 @@ fn an_imported_page_keeps_its_text_even_after_editing() {
 }
 
 #[test]
+fn images_that_are_embedded_too_deeply_are_refused() {
+    for body in ["<image href='URL'/>", "<g style='mask:url(URL)'/>"] {
+        let mut svg = wrap_svg("");
+        for depth in 1..=9 {
+            let url = format!("data:image/svg+xml;base64,{}", BASE64_STANDARD.encode(&svg));
+            svg = wrap_svg(&body.replace("URL", &url));
+            assert_eq!(strip_metadata(svg.as_bytes()).is_some(), depth <= 8);
+        }
+    }
+}
+
+#[test]
+fn a_rule_hides_an_element_among_any_number_of_others() {
+    let others = (0..300).map(|n| format!(".a {{ --v{n}: 1; opacity: 0.{n}1 }}"));
+    let others: String = others.collect();
+    for rules in [
+        format!(".a {{ display: none }} {others}"),
+        format!("{others} .b, .a {{ opacity: 0 }}"),
+        ".a { opacity: 0 } .c { opacity: 1 } .a { opacity: 0 }".to_string(),
+    ] {
+        let texts = "<text class='a c'>SECRET</text><text class='d'>KEPT</text>";
+        assert_keeps_only_what_it_shows(&wrap_svg(&format!("<style>{rules}</style>{texts}")));
+    }
+    let body = "<style>.a { @media print { opacity: 0 } }</style><text class='a'>KEPT</text>";
+    assert_keeps_only_what_it_shows(&wrap_svg(body));
+}
+
+#[test]
 fn an_svg_beyond_the_limits_is_refused() {
     let nest = |depth: usize| wrap_svg(&("<g>".repeat(depth) + &"</g>".repeat(depth)));
     assert!(strip_metadata(nest(499).as_bytes()).is_some());
