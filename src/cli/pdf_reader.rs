@@ -20,6 +20,7 @@ pub fn convert_pdf(
         author: converted.author,
         language: converted.language,
         pages: converted.pages,
+        images: converted.images,
         notes: converted.notes,
     };
     Ok((document, converted.warnings))

@@ -5,7 +5,9 @@ use base64::prelude::BASE64_STANDARD;
 use image::codecs::jpeg::JpegEncoder;
 use image::{Rgb, RgbImage, RgbaImage};
 use std::fs;
+use std::path::Path;
 use support::command::{run_synod, stdout_and_stderr};
+use support::files::list_folder;
 use support::pdf_files::{join_objects, stream};
 use tempfile::TempDir;
 
@@ -209,4 +211,70 @@ fn a_photo_stays_a_jpeg_without_its_exif_data() {
         assert!(files[0].starts_with(b"\xff\xd8"));
         assert!(!bytes.contains("Exif") && !bytes.contains("SECRET"));
     }
+}
+
+/// Returns a PDF whose pages each have their number, and one of two large images.
+fn make_pdf_with_backgrounds(backgrounds: &[usize]) -> Vec<u8> {
+    let noise = |seed: u32| {
+        let next = |state: &u32| Some(state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223));
+        let states = std::iter::successors(Some(seed), next).take(200 * 200 * 3);
+        let digits: String = states.map(|state| format!("{:02x}", state >> 24)).collect();
+        let entries = "/Subtype /Image /Width 200 /Height 200 /BitsPerComponent 8 \
+                       /ColorSpace /DeviceRGB /Filter /ASCIIHexDecode";
+        stream(entries, &(digits + ">"))
+    };
+    let count = backgrounds.len();
+    let kids: String = (0..count)
+        .map(|it| format!("{} 0 R ", 5 + 2 * it))
+        .collect();
+    let mut objects = vec![
+        "<< /Type /Catalog /Pages 2 0 R >>".to_string(),
+        format!("<< /Type /Pages /MediaBox [0 0 640 360] /Count {count} /Kids [{kids}] >>"),
+        noise(1),
+        noise(2),
+    ];
+    for (page, background) in backgrounds.iter().enumerate() {
+        objects.push(format!(
+            "<< /Type /Page /Parent 2 0 R /Contents {} 0 R /Resources << /XObject << /I {} 0 R >> \
+             /Font << /F << /Type /Font /Subtype /Type1 /BaseFont /Helvetica >> >> >> >>",
+            6 + 2 * page,
+            3 + background
+        ));
+        let content = format!("q {PLACE} /I Do Q BT /F 32 Tf 40 320 Td (Topic{page}) Tj ET");
+        objects.push(stream("", &content));
+    }
+    join_objects(&objects, "")
+}
+
+#[test]
+fn an_image_that_pages_share_is_stored_once_and_goes_with_them() {
+    let folder = TempDir::new().expect("a folder can be made");
+    let run = |folder: &Path, arguments: &[&str]| {
+        let output = run_synod(folder, arguments);
+        assert!(output.status.success(), "{:?}", stdout_and_stderr(&output));
+    };
+    let import = |backgrounds: &[usize]| {
+        let pdf = make_pdf_with_backgrounds(backgrounds);
+        fs::write(folder.path().join("a.pdf"), pdf).expect("it can be written");
+        run(folder.path(), &["import", "a.pdf", "a"]);
+        let files = list_folder(&folder.path().join("a/content/a"));
+        let images = files.into_keys().filter(|name| name.ends_with(".jpg"));
+        images.collect::<Vec<_>>()
+    };
+    let read = |path: &str| fs::read_to_string(folder.path().join(path)).expect(path);
+
+    let first = import(&[0, 0, 1]);
+    assert_eq!(first.len(), 1);
+    assert!(read("a/content/a/page-2.svg").contains(&first[0]));
+    assert!(read("a/content/a/page-3.svg").contains("data:image/jpeg"));
+
+    run(&folder.path().join("a"), &["build"]);
+    let slide = read("a/dist/2.html");
+    let pages = slide.split("<img src=\"data:image/svg+xml;base64,").skip(1);
+    let mut pages = pages.filter_map(|rest| BASE64_STANDARD.decode(rest.split('"').next()?).ok());
+    assert!(pages.any(|page| String::from_utf8_lossy(&page).contains("\"data:image/jpeg;")));
+
+    let second = import(&[0, 1, 1]);
+    assert!(second.len() == 1 && second != first, "{second:?}");
+    assert_eq!(import(&[0, 1]), [""; 0]);
 }

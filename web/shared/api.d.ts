@@ -1167,6 +1167,10 @@ language: string,
  */
 pages: Array<string>,
 /**
+ * The `data:` URL of each image that several pages link to.
+ */
+images: Array<string>,
+/**
  * The speaker's notes on each page, as plain text.
  */
 notes: Array<string>, };

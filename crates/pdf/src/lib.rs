@@ -16,6 +16,7 @@
 //! ends with an invisible group `id="page-text"` with the page's number in `data-page`. It has a
 //! `<title>`, a `<text>` for each line, and an `<a>` around a `<rect>` for each link. A link to
 //! another page is `#page=N`. Pages are counted from 1, without those that only have notes.
+//! A large image that several pages show is stored once, and they link to it as `#image=N`.
 //!
 //! **Invariant:** an SVG has no text and no pixels that the audience of the PDF cannot see.
 //!
@@ -35,6 +36,7 @@ mod mark;
 mod notes;
 mod regions;
 mod scan;
+mod shared_images;
 mod slide;
 mod spans;
 mod streams;
@@ -50,8 +52,9 @@ pub use crate::notes::{Doubt, SlidePart};
 use crate::images::ImageRewriter;
 use crate::links::Destinations;
 use crate::notes::PageLayout;
-use crate::regions::SharedRegions;
+use crate::regions::{POINTS_MAX, SharedRegions};
 use crate::scan::{PAGE_PIXELS_MAX, PAGE_STEPS_MAX, PageScan};
+use crate::shared_images::SharedImages;
 use crate::slide::Slide;
 use crate::streams::IMAGE_PIXELS_MAX;
 use crate::streams::UNPACKED_BYTES_MAX;
@@ -75,6 +78,8 @@ pub const FILE_BYTES_MAX: usize = 100 << 20;
 pub const PAGES_MAX: usize = 500;
 /// The maximum size of all converted pages, in bytes. A deck cannot hold more images.
 const OUTPUT_BYTES_MAX: usize = 64 << 20;
+/// The same if a shared image counts for each page. The slides of a deck cannot embed more.
+const EMBEDDED_BYTES_MAX: usize = 512 << 20;
 /// The maximum size of one converted page, in bytes. A deck cannot hold a larger image.
 const PAGE_BYTES_MAX: usize = 16 << 20;
 /// The maximum number of marks, clipping paths and groups on all pages. All are in memory at once.
@@ -94,6 +99,8 @@ pub struct Document {
     pub language: String,
     /// The SVG of each page.
     pub pages: Vec<String>,
+    /// The `data:` URL of each image that several pages link to, counted from 0.
+    pub images: Vec<String>,
     /// The speaker's notes on each page, as plain text.
     pub notes: Vec<String>,
     /// What is left out or may look different, one sentence each.
@@ -115,14 +122,57 @@ pub enum Error {
     MayHaveNotes(Doubt),
     /// It needs a password.
     Encrypted,
-    /// The file or its converted pages are too large.
-    TooLarge,
+    /// The file or its converted pages exceed this limit.
+    TooLarge(Limit),
     /// It has this many pages.
     TooManyPages(usize),
     /// The page with this number has an image with too many pixels.
     ImageTooLarge(usize),
     /// The page with this number has too many letters and shapes, or is too large as an image.
     TooDetailed(usize),
+}
+
+/// A limit for a whole PDF.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Limit {
+    /// The size of the file.
+    File,
+    /// The size of its streams.
+    Unpacked,
+    /// The number of its letters and shapes.
+    Steps,
+    /// The number of points in its detailed drawings.
+    Points,
+    /// The size of the converted pages.
+    Output,
+    /// Their size with a copy of each shared image.
+    Embedded,
+}
+
+impl fmt::Display for Limit {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (subject, number, unit) = match self {
+            Limit::File => ("the file has", FILE_BYTES_MAX >> 20, "MB"),
+            Limit::Unpacked => ("it has", UNPACKED_BYTES_MAX as usize >> 20, "MB unpacked"),
+            Limit::Steps => (
+                "it has",
+                STEPS_MAX / 1_000_000,
+                "million letters and shapes",
+            ),
+            Limit::Points => (
+                "its drawings have",
+                POINTS_MAX / 1_000_000,
+                "million points",
+            ),
+            Limit::Output => ("its pages take", OUTPUT_BYTES_MAX >> 20, "MB as images"),
+            Limit::Embedded => (
+                "its pages take",
+                EMBEDDED_BYTES_MAX >> 20,
+                "MB as slides, each with its own copy of their images",
+            ),
+        };
+        write!(out, "{subject} more than {number} {unit}")
+    }
 }
 
 impl fmt::Display for Error {
@@ -150,15 +200,10 @@ impl fmt::Display for Error {
             Error::Encrypted => {
                 write!(out, "is password-protected; save a copy without a password")
             }
-            Error::TooLarge => write!(
-                out,
-                "is too large: the limits are {} MB for the PDF, {} MB unpacked, {} million \
-                 letters and shapes, and {} MB for its pages as images; {smaller}",
-                FILE_BYTES_MAX >> 20,
-                UNPACKED_BYTES_MAX >> 20,
-                STEPS_MAX / 1_000_000,
-                OUTPUT_BYTES_MAX >> 20
-            ),
+            Error::TooLarge(limit @ (Limit::Steps | Limit::Points)) => {
+                write!(out, "is too large: {limit}; split it")
+            }
+            Error::TooLarge(limit) => write!(out, "is too large: {limit}; {smaller}"),
             Error::TooManyPages(n_pages) => {
                 write!(
                     out,
@@ -223,7 +268,7 @@ pub fn convert_or_ask(bytes: Vec<u8>, part: &str) -> Result<Reply, Error> {
 /// its pages may have notes and there is no `part`.
 pub fn convert(bytes: Vec<u8>, part: Option<SlidePart>) -> Result<Document, Error> {
     if bytes.len() > FILE_BYTES_MAX {
-        return Err(Error::TooLarge);
+        return Err(Error::TooLarge(Limit::File));
     }
 
     let start = &bytes[..bytes.len().min(MARKER_DISTANCE_MAX)];
@@ -259,12 +304,13 @@ fn convert_pages(bytes: Vec<u8>, part: Option<SlidePart>) -> Result<Document, Er
 
     let slides = crop_slides(&scans, &layouts);
     let mut warnings = Warnings::default();
-    let pages = draw_slides(&pdf, &catalog, &slides, &layouts, &mut warnings)?;
+    let (pages, images) = draw_slides(&pdf, &catalog, &slides, &layouts, &mut warnings)?;
 
     Ok(Document {
         author: decode_property(pdf.metadata().author.as_deref()),
         language: decode_property(language.as_ref().map(PdfString::as_bytes)),
         pages,
+        images,
         notes: collect_notes(pdf.pages(), &scans, &slides, &layouts),
         warnings: warnings.into_sentences(),
     })
@@ -285,7 +331,7 @@ fn open(bytes: Vec<u8>) -> Result<Pdf, Error> {
         return Err(Error::TooManyPages(n_pages));
     }
     if !streams::fit_when_unpacked(&pdf) {
-        return Err(Error::TooLarge);
+        return Err(Error::TooLarge(Limit::Unpacked));
     }
     Ok(pdf)
 }
@@ -300,7 +346,7 @@ fn scan_pages(pdf: &Pdf) -> Result<Vec<PageScan>, Error> {
         let scan = scan::scan_page(page, index + 1, &cache, &mut regions);
         n_steps += scan.n_steps;
         if n_steps > STEPS_MAX {
-            return Err(Error::TooLarge);
+            return Err(Error::TooLarge(Limit::Steps));
         }
         scans.push(scan);
     }
@@ -324,14 +370,14 @@ fn crop_slides<'s>(scans: &'s [PageScan], layouts: &[PageLayout]) -> Vec<Option<
         .collect()
 }
 
-/// Returns the SVG of each slide, and records the problems of each page.
+/// Returns the SVG of each slide and the images that they share. Records the problems of each page.
 fn draw_slides<'a>(
     pdf: &'a Pdf,
     catalog: &Dict<'a>,
     slides: &[Option<Slide<'_>>],
     layouts: &[PageLayout],
     warnings: &mut Warnings,
-) -> Result<Vec<String>, Error> {
+) -> Result<(Vec<String>, Vec<String>), Error> {
     let footers: BTreeSet<String> = slides
         .iter()
         .flatten()
@@ -344,7 +390,8 @@ fn draw_slides<'a>(
     let cache = RenderCache::new();
     let mut rewriter = ImageRewriter::default();
     let mut svgs = Vec::new();
-    let mut n_bytes = 0;
+    let mut shared = SharedImages::default();
+    let (mut n_own_bytes, mut n_embedded_bytes) = (0, 0);
 
     for (index, page) in pdf.pages().iter().enumerate() {
         let page_number = index + 1;
@@ -372,18 +419,30 @@ fn draw_slides<'a>(
         let drawing = find_visible_pixels(&drawing, slide.area)
             .and_then(|visible| rewriter.rewrite_images(&drawing, &visible))
             .ok_or(Error::TooDetailed(page_number))?;
-        let svg = drawing + &text_layer.to_string() + "</svg>\n";
+        let text_layer = text_layer.to_string() + "</svg>\n";
+        let svg = shared.link_images(&drawing) + &text_layer;
 
-        n_bytes += svg.len();
-        if svg.len() > PAGE_BYTES_MAX {
+        let n_bytes = drawing.len() + text_layer.len();
+        n_embedded_bytes += n_bytes;
+        n_own_bytes += svg.len();
+        if n_bytes > PAGE_BYTES_MAX {
             return Err(Error::TooDetailed(page_number));
         }
-        if n_bytes > OUTPUT_BYTES_MAX {
-            return Err(Error::TooLarge);
+        if n_own_bytes + shared.count_bytes() > OUTPUT_BYTES_MAX {
+            return Err(Error::TooLarge(Limit::Output));
+        }
+        // A slide has its page in Base64.
+        if n_embedded_bytes / 3 * 4 > EMBEDDED_BYTES_MAX {
+            return Err(Error::TooLarge(Limit::Embedded));
         }
         svgs.push(svg);
     }
-    Ok(svgs)
+
+    let images = shared.embed_unshared_images(&mut svgs);
+    if svgs.iter().chain(&images).map(String::len).sum::<usize>() > OUTPUT_BYTES_MAX {
+        return Err(Error::TooLarge(Limit::Output));
+    }
+    Ok((svgs, images))
 }
 
 /// Returns the notes of each slide: those on its own page, and those on the note pages after it.

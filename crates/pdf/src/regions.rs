@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// A point takes more than eight bytes of SVG, so a document with more is too large in any case.
-const POINTS_MAX: usize = OUTPUT_BYTES_MAX / 8;
+pub const POINTS_MAX: usize = OUTPUT_BYTES_MAX / 8;
 /// Looking up a shorter path would cost more than it saves.
 const SHARED_POINTS_MIN: usize = 16;
 

@@ -3,12 +3,12 @@
 //! The library interprets the page, and calls a [`Device`] for each operation. Ours records marks,
 //! and counts steps and pixels, so that a page that is too expensive is refused before it is drawn.
 
-use crate::Error;
 use crate::mark::{Mark, MarkKind, Region};
 use crate::regions::SharedRegions;
 use crate::streams::{IMAGE_PIXELS_MAX, is_oversized_inline_image, read_pixel_count};
 use crate::strings::{decode_text_string, to_searchable_text};
 use crate::text::PlacedGlyph;
+use crate::{Error, Limit};
 use hayro_svg::hayro_interpret::font::{Glyph, GlyphRun};
 use hayro_svg::hayro_interpret::hayro_cmap::BfString;
 use hayro_svg::hayro_interpret::kurbo::{Affine, BezPath, Point, Rect, Shape};
@@ -122,7 +122,7 @@ impl PageScan {
 
     fn close_region(&mut self, path: &BezPath, fill_rule: FillRule) -> Rc<Region> {
         let region = self.regions.find_or_add(path, fill_rule);
-        region.unwrap_or_else(|| refuse(Error::TooLarge))
+        region.unwrap_or_else(|| refuse(Error::TooLarge(Limit::Points)))
     }
 
     fn count_pixels(&mut self, n_pixels: u64) {
@@ -292,7 +292,7 @@ impl<'a> Device<'a> for PageScan {
             Image::Stencil(stencil) => is_oversized_inline_image(stencil.stream(), n_pixels),
         };
         if is_oversized {
-            refuse(Error::TooLarge);
+            refuse(Error::TooLarge(Limit::Unpacked));
         }
 
         let frame = Rect::new(0.0, 0.0, image.width().into(), image.height().into());

@@ -287,7 +287,7 @@ mod tests {
                 let refusal = std::panic::catch_unwind(scan).expect_err("it is refused");
                 assert!(matches!(
                     refusal.downcast_ref(),
-                    Some(crate::Error::TooLarge)
+                    Some(crate::Error::TooLarge(crate::Limit::Unpacked))
                 ));
             }
         }

@@ -1,13 +1,15 @@
 //! Turns the pages of a PDF into slides: those of a new deck, or the changes to an existing one.
 //!
 //! Each page is a file `FOLDER/page-ID.svg`, and a row whose text is that image. A page keeps its
-//! ID when a newer PDF changes or moves it, so its row stays as the lecturer has left it.
+//! ID when a newer PDF changes or moves it, so its row stays as the lecturer has left it. A
+//! large image that several pages show is a file in the same folder, named after its contents.
 
 mod earlier_import;
 mod page_files;
 mod page_matching;
 mod row_order;
 mod row_updates;
+mod shared_images;
 mod summary;
 mod titles;
 
@@ -15,6 +17,7 @@ use crate::import::pdf::earlier_import::{EarlierImport, shows_page};
 use crate::import::pdf::page_files::{Files, folder_name, page_path, stem, write_pages};
 use crate::import::pdf::row_order::{Row, order_rows};
 use crate::import::pdf::row_updates::{set_cell, update_earlier_rows};
+use crate::import::pdf::shared_images::{link_to_files, list_unused_images, write_images};
 use crate::import::pdf::summary::{PageCounts, format_summary};
 use crate::import::pdf::titles::{escape_markdown, list_titles};
 use deck::columns::SlideColumn;
@@ -39,6 +42,9 @@ pub struct PdfDocument {
     pub language: String,
     /// The SVG of each page.
     pub pages: Vec<String>,
+    /// The `data:` URL of each image that several pages link to.
+    #[serde(default)]
+    pub images: Vec<String>,
     /// The speaker's notes on each page, as plain text.
     #[serde(default)]
     pub notes: Vec<String>,
@@ -73,7 +79,9 @@ pub fn create_deck(document: &PdfDocument) -> Files {
     let title = pages.titles.first().map_or("", String::as_str);
     let settings = write_settings(document, title);
 
-    let mut files: Files = write_pages(&document.pages, &pages.paths).collect();
+    let svgs = link_to_files(&document.pages, &document.images);
+    let mut files: Files = write_pages(&svgs, &pages.paths).collect();
+    files.extend(write_images(&folder, &document.images));
     files.insert("deck.toml".to_string(), settings.into_bytes());
     files.insert("slides.tsv".to_string(), write_table(&pages));
     files
@@ -91,12 +99,14 @@ pub fn plan_import(
     rows.sort_by_key(|row| row.row);
 
     let folder = folder_name(&document.name);
-    let earlier = EarlierImport::find(&folder, &document.pages, files, &rows);
+    let svgs = link_to_files(&document.pages, &document.images);
+    let earlier = EarlierImport::find(&folder, &svgs, files, &rows);
     let pages = NewPages::new(document, earlier.assign_paths(files));
 
     let mut plan = ImportPlan::default();
-    for (path, svg) in write_pages(&document.pages, &pages.paths) {
-        plan.files.insert(path, Some(svg));
+    let images = write_images(&earlier.folder, &document.images);
+    for (path, bytes) in write_pages(&svgs, &pages.paths).chain(images) {
+        plan.files.insert(path, Some(bytes));
     }
 
     // Cells are changed first, while the rows still have their numbers.
@@ -104,6 +114,9 @@ pub fn plan_import(
     let updates = update_earlier_rows(&earlier, files, &rows, &pages.paths, &pages.titles);
     plan.changes.extend(updates.changes);
     plan.files.extend(updates.files);
+    for path in list_unused_images(&earlier.folder, files, &plan.files, &rows) {
+        plan.files.insert(path, None);
+    }
     rows.retain(|row| !updates.removed.contains(&row.row));
 
     let order = order_rows(&rows, &earlier, &pages.paths, position);

@@ -20,8 +20,6 @@ const IDENTICAL_SCORE: usize = 110;
 const COMMON_PERCENT: usize = 75;
 /// One that is on at most this many pages counts even in a short PDF.
 const RARE_PAGES_MAX: usize = 2;
-/// How many bytes of an image's data are compared.
-const FINGERPRINT_BYTES: usize = 64;
 
 /// The earlier version of a page.
 #[derive(Clone, Copy, Debug)]
@@ -231,21 +229,19 @@ fn read_features(page: &[u8]) -> Features<'_> {
     let words = lowercase
         .split_whitespace()
         .filter(|word| word.contains(char::is_alphabetic))
-        .map(str::as_bytes);
-    let images = drawing
-        .split(|byte| *byte == b'"')
-        .filter(|value| value.starts_with(b"data:"))
-        .map(fingerprint);
+        .map(Vec::from);
+    // An image has the same name whether it is embedded or shared.
+    let images = drawing.split(|byte| *byte == b'"').filter_map(|value| {
+        if value.starts_with(b"data:") {
+            return Some(pdf_page::image_file_name(value).into_bytes());
+        }
+        let is_link = value.starts_with(pdf_page::IMAGE_PREFIX.as_bytes());
+        is_link.then(|| value.to_vec())
+    });
 
     Features {
         drawing,
         title: text.title,
-        parts: words.chain(images).map(Vec::from).collect(),
+        parts: words.chain(images).collect(),
     }
-}
-
-/// Returns the middle of an image's data, which tells it from other images.
-fn fingerprint(data_url: &[u8]) -> &[u8] {
-    let second_half = &data_url[data_url.len() / 2..];
-    &second_half[..second_half.len().min(FINGERPRINT_BYTES)]
 }
