@@ -10,6 +10,7 @@ use jpeg_encoder::{ChromaSubsamplingMethod, ColorType, Encoder, SamplingFactor};
 use resize::{Pixel, Type};
 use rgb::FromSlice;
 use std::ops::RangeInclusive;
+use std::sync::{Condvar, Mutex, PoisonError};
 use zune_jpeg::zune_core::bytestream::ZCursor;
 use zune_jpeg::zune_core::colorspace::ColorSpace;
 use zune_jpeg::zune_core::options::DecoderOptions;
@@ -18,9 +19,12 @@ use zune_jpeg::{JpegDecoder, SampleRatios};
 /// Changes whenever [`scale_down`] gives other bytes, so that nobody reuses its earlier results.
 pub const VERSION: u8 = 1;
 
-/// The numbers of pixels at which a photo is scaled. Larger ones would need gigabytes of memory.
+/// The numbers of pixels at which a photo is scaled.
 const SCALED_PIXELS: RangeInclusive<usize> = 8_000_001..=128_000_000;
-/// The number of pixels that it then has: enough for a 4K screen, or for A4 at 220 dpi.
+/// The memory that all threads together may use for scaling, in bytes. A photo that needs more by
+/// itself keeps its pixels.
+const MEMORY_MAX: usize = 900_000_000;
+/// The number of pixels that a scaled photo has: enough for a 4K screen, or for A4 at 220 dpi.
 const TARGET_PIXELS: f64 = 5e6;
 /// A panorama keeps this height, because it may be cropped to fill a slide.
 const SHORT_SIDE_MIN: f64 = 1_200.0;
@@ -30,7 +34,57 @@ const QUALITY: u8 = 85;
 /// Returns whether [`scale_down`] applies to a JPEG with this width and height, as far as its
 /// header tells.
 pub fn should_scale_down(jpeg: &[u8], size: (usize, usize)) -> bool {
-    choose_size(size).is_some() && open_decoder(jpeg, size).is_some()
+    let n_bytes = choose_size(size).and_then(|scaled_size| {
+        let (mut decoder, _) = open_decoder(jpeg, size)?;
+        estimate_memory(&mut decoder, size, scaled_size)
+    });
+    n_bytes.is_some()
+}
+
+/// Returns the most bytes that [`scale_down`] needs at once, unless they exceed [`MEMORY_MAX`].
+fn estimate_memory(
+    decoder: &mut JpegDecoder<ZCursor<&[u8]>>,
+    from: (usize, usize),
+    to: (usize, usize),
+) -> Option<usize> {
+    let n_channels = usize::from(decoder.info()?.components);
+    // A progressive file is decoded from all its coefficients, which have two bytes and one bit.
+    let mut decoding = 0;
+    if decoder.buffers_all_coefficients()? {
+        let planes = decoder.raw_output().layout()?;
+        decoding = planes.iter().map(|plane| plane.byte_size / 8 * 17).sum();
+    }
+    // The rows are narrowed first, and kept as floating-point numbers.
+    let resampling = to.0 * from.1 * n_channels * size_of::<f32>();
+    // The result is turned, and the encoder keeps all its coefficients.
+    let result = to.0 * to.1 * n_channels * 4;
+    let n_bytes = from.0 * from.1 * n_channels + decoding.max(resampling) + result;
+    (n_bytes <= MEMORY_MAX).then_some(n_bytes)
+}
+
+/// The bytes of all reservations.
+static RESERVED: Mutex<usize> = Mutex::new(0);
+/// Signals the end of one.
+static RELEASED: Condvar = Condvar::new();
+
+/// A part of [`MEMORY_MAX`], in bytes.
+struct Reservation(usize);
+
+impl Reservation {
+    /// Waits until other threads have left enough.
+    fn wait_for(n_bytes: usize) -> Reservation {
+        let reserved = RESERVED.lock().unwrap_or_else(PoisonError::into_inner);
+        let reserved = RELEASED.wait_while(reserved, |others| *others + n_bytes > MEMORY_MAX);
+        *reserved.unwrap_or_else(PoisonError::into_inner) += n_bytes;
+        Reservation(n_bytes)
+    }
+}
+
+impl Drop for Reservation {
+    fn drop(&mut self) {
+        *RESERVED.lock().unwrap_or_else(PoisonError::into_inner) -= self.0;
+        RELEASED.notify_all();
+    }
 }
 
 fn choose_size((width, height): (usize, usize)) -> Option<(usize, usize)> {
@@ -44,14 +98,20 @@ fn choose_size((width, height): (usize, usize)) -> Option<(usize, usize)> {
     (factor < 1.0).then(|| (scale(width), scale(height)))
 }
 
-/// Scales down a JPEG of this size, and turns it as its Exif `orientation` (1 to 8) says.
+/// Scales down a JPEG of this size, and turns it as its Exif `orientation` (1 to 8) says. Waits
+/// while other threads use the memory for that.
 ///
 /// Returns `None` if the file should stay as it is: it is damaged, it has the colours of a printing
 /// press, which browsers convert in different ways, or it would only grow.
 pub fn scale_down(jpeg: &[u8], size: (usize, usize), orientation: u8) -> Option<Vec<u8>> {
     let (width, height) = choose_size(size)?;
     let (mut decoder, colour_type) = open_decoder(jpeg, size)?;
-    let scaled = resample(&decoder.decode().ok()?, size, (width, height))?;
+    let _memory = Reservation::wait_for(estimate_memory(&mut decoder, size, (width, height))?);
+    let pixels = decoder.decode().ok()?;
+    let (sample_ratio, profile) = (decoder.info()?.sample_ratio, decoder.icc_profile());
+    drop(decoder);
+    let scaled = resample(&pixels, size, (width, height))?;
+    drop(pixels);
     let (upright, (width, height)) = turn_upright(scaled, (width, height), orientation);
 
     let mut file = Vec::new();
@@ -59,11 +119,11 @@ pub fn scale_down(jpeg: &[u8], size: (usize, usize), orientation: u8) -> Option<
     encoder.set_optimized_huffman_tables(true);
     encoder.set_chroma_subsampling_method(ChromaSubsamplingMethod::Average);
     // A file with a colour for every pixel may have coloured text, which must stay sharp.
-    encoder.set_sampling_factor(match decoder.info()?.sample_ratio {
+    encoder.set_sampling_factor(match sample_ratio {
         SampleRatios::None => SamplingFactor::R_4_4_4,
         _ => SamplingFactor::R_4_2_0,
     });
-    if let Some(profile) = decoder.icc_profile() {
+    if let Some(profile) = profile {
         encoder.add_icc_profile(&profile).ok()?;
     }
     let (width, height) = (width.try_into().ok()?, height.try_into().ok()?);
@@ -138,7 +198,8 @@ fn turn_upright(
 
 #[cfg(test)]
 mod tests {
-    use super::{ColorType, Encoder, JpegDecoder, VERSION, ZCursor};
+    use super::{ColorType, Encoder, JpegDecoder, MEMORY_MAX, RESERVED, Reservation};
+    use super::{SamplingFactor, VERSION, ZCursor};
     use super::{choose_size, scale_down, should_scale_down, turn_upright};
 
     const SIZE: (usize, usize) = (3_280, 2_460);
@@ -165,6 +226,43 @@ mod tests {
         ] {
             assert_eq!(choose_size(size), expected, "{size:?}");
         }
+    }
+
+    #[test]
+    fn a_photo_that_needs_too_much_memory_keeps_its_pixels() {
+        for (is_progressive, [width, height], expected) in [
+            (false, [12_000_u16, 9_000], true),
+            (true, [8_000, 6_000], true),
+            (true, [12_000, 9_000], false),
+            (false, [64_000, 2_000], false),
+        ] {
+            let mut file = Vec::new();
+            let mut encoder = Encoder::new(&mut file, 95);
+            encoder.set_progressive(is_progressive);
+            encoder.set_sampling_factor(SamplingFactor::R_4_4_4);
+            let result = encoder.encode(&[0; 3 * 7 * 9], 7, 9, ColorType::Rgb);
+            result.expect("it has that size");
+
+            // Only the header is read, which has the height and then the width.
+            let start = file.windows(5).position(|it| it == [8, 0, 9, 0, 7]);
+            let size = [height, width].map(u16::to_be_bytes);
+            file[start.expect("it has a header") + 1..][..4].copy_from_slice(size.as_flattened());
+            let size = (width.into(), height.into());
+            assert_eq!(should_scale_down(&file, size), expected, "{size:?}");
+        }
+    }
+
+    #[test]
+    fn threads_share_one_limit_of_memory() {
+        std::thread::scope(|scope| {
+            for _ in 0..8 {
+                scope.spawn(|| {
+                    let _memory = Reservation::wait_for(MEMORY_MAX / 2);
+                    std::thread::yield_now();
+                    assert!(*RESERVED.lock().expect("nothing panics") <= MEMORY_MAX);
+                });
+            }
+        });
     }
 
     #[test]
