@@ -19,6 +19,9 @@ use workspace::deck_files::table_format;
 /// The first port that a server tries, unless `--port` names another.
 pub const DEFAULT_PORT: u16 = 4680;
 
+/// The output folder, unless `--out` names another.
+pub const DEFAULT_OUTPUT_FOLDER: &str = "dist";
+
 /// The [`Options::table_name`] of `slides.tsv`, in any format.
 pub const USUAL_TABLE_NAME: &str = "slides";
 
@@ -544,7 +547,7 @@ pub struct Options {
     #[arg(long, global = true, value_name = "DIR")]
     pub templates: Option<PathBuf>,
     /// The output folder; for `zip`, `pdf`, `pptx` and `grade`, the file to write
-    #[arg(long, global = true, value_name = "DIR", default_value = "dist")]
+    #[arg(long, global = true, value_name = "DIR", default_value = DEFAULT_OUTPUT_FOLDER)]
     pub out: PathBuf,
     /// Print only errors
     #[arg(short, long, global = true)]

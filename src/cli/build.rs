@@ -5,7 +5,7 @@ use crate::cli::failure::Failure;
 use crate::cli::fs::missing_scenes::warn_about_missing_scenes;
 use crate::cli::fs::output::{OutputChanges, OutputKind, StagedOutput};
 use crate::cli::fs::withdrawn::{list_lessons_of_site, refuse_leftovers};
-use crate::cli::images::{scale_down_photos, warn_if_too_large};
+use crate::cli::images::{reuse_scaled_photos, scale_down_photos, warn_if_too_large};
 use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{
     eprint_escaped, print_diagnostics, print_note, print_unless_quiet, print_warning,
@@ -207,7 +207,9 @@ pub fn check_and_report(
     progress.finish()?;
     print_diagnostics(options, &diagnostics);
     print_column_uses(options, reader);
-    site.ok_or(Failure::Content)
+    let site = site.ok_or(Failure::Content)?;
+    reuse_scaled_photos(options, &site);
+    Ok(site)
 }
 
 /// Prints the last line of a build whose deck has errors.

@@ -10,13 +10,15 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use deck::image::Image;
 use generator::site::Site;
+use std::cell::LazyCell;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::num::NonZero;
 use std::path::Path;
+use std::sync::Arc;
 use std::thread;
 
-/// The most photos that are scaled at once. Each needs about 150 MB of memory.
+/// The most photos that are scaled at once. Large ones also wait for each other's memory.
 const THREADS_MAX: usize = 4;
 /// The size of a file above which Cloudflare Pages, GitHub's uploads and most mail servers refuse.
 pub const FILE_BYTES_MAX: usize = 25 << 20;
@@ -25,27 +27,40 @@ const NAMED_IMAGES_MAX: usize = 3;
 /// Shrinking images is no remedy if they have less than this part of a file's size.
 const IMAGE_SHARE_DIVISOR: usize = 5;
 
-/// Scales down the photos that the files of a site show, and says so. The files would do that by
-/// themselves, but silently, one at a time, and even if the output folder has the result.
-pub fn scale_down_photos(options: &Options, site: &Site) {
+/// Returns the photos that the files of a site show, and that are scaled down for them.
+pub fn list_photos(site: &Site) -> Vec<Arc<Image>> {
     let files = site.all_files();
     let images = files.values().flat_map(|file| file.large_images());
-    let photos = images.filter(|image| image.awaits_scaling());
-    let photos: BTreeMap<&str, &Image> = photos.map(|it| (it.path.as_str(), &**it)).collect();
-    if photos.is_empty() {
-        return;
-    }
+    let photos = images.filter(|image| image.is_scaled());
+    let by_path: BTreeMap<&str, &Arc<Image>> = photos.map(|it| (it.path.as_str(), it)).collect();
+    by_path.into_values().cloned().collect()
+}
 
-    let manifest = read_deck_manifest(&options.out);
-    let mut new_photos = Vec::new();
-    for photo in photos.into_values() {
+fn list_unscaled_photos(site: &Site) -> Vec<Arc<Image>> {
+    let mut photos = list_photos(site);
+    photos.retain(|photo| photo.awaits_scaling());
+    photos
+}
+
+/// Gives the photos of a site the results that an earlier build has left in the output folder.
+pub fn reuse_scaled_photos(options: &Options, site: &Site) {
+    let manifest = LazyCell::new(|| read_deck_manifest(&options.out));
+    for photo in list_unscaled_photos(site) {
         let path = photo.file_path();
-        match disk::read_non_symlink_file(&options.out.join(&path)) {
-            Ok(Some(bytes)) if manifest.has_file_with_contents(&path, &bytes) => {
-                photo.reuse_scaled_file(bytes);
-            }
-            _ => new_photos.push(photo),
+        if let Ok(Some(bytes)) = disk::read_non_symlink_file(&options.out.join(&path))
+            && manifest.has_file_with_contents(&path, &bytes)
+        {
+            photo.reuse_scaled_file(bytes);
         }
+    }
+}
+
+/// Scales down the other photos of a site, and says so. Its files would do that by themselves, but
+/// silently, and one at a time.
+pub fn scale_down_photos(options: &Options, site: &Site) {
+    let new_photos = list_unscaled_photos(site);
+    if new_photos.is_empty() {
+        return;
     }
 
     let n_cores = thread::available_parallelism().map_or(1, NonZero::get);

@@ -78,7 +78,7 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
     let is_given = |option| matches.value_source(option) == Some(ValueSource::CommandLine);
     let table = subcommand.take_table();
     let name = matches.subcommand_name().unwrap_or("build");
-    let options = &Options {
+    let options = &mut Options {
         table_command: TABLE_COMMANDS.into_iter().find(|command| *command == name),
         ..fs::locate::locate_deck(&cli.options, table, is_given("content"))
     };
@@ -95,6 +95,8 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
     }
     if subcommand.export_files().is_some() {
         fs::temporary::remove_folders_on_interrupt();
+        // `--out` has named the file. An export only takes scaled photos from the folder.
+        options.out = arguments::DEFAULT_OUTPUT_FOLDER.into();
     }
     if was_started_by_double_click(options) {
         return report_and_get_exit_code(commands::welcome::serve_welcome_page(options, &lessons));

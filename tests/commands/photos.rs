@@ -1,5 +1,8 @@
 //! Tests which files a deck with large images gets, and how often a photo is scaled down.
 
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use serde_json::json;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
@@ -54,6 +57,7 @@ fn a_camera_photo_is_scaled_once_and_never_by_check() {
     assert!(read_folder(&folder.join("content"))["1.jpg"] == photo);
 
     assert_eq!(run(folder, &["build"]) + &run(folder, &["zip"]), "");
+    assert_eq!(run(folder, &["zip", "--out", "other.zip"]), "");
     assert!(read_folder(&dist) == files);
 
     // A file that somebody has changed is not taken for our own result.
@@ -197,5 +201,105 @@ fn a_watched_deck_has_the_files_of_a_fresh_build_after_each_change() {
         run(folder, &["build", "--out", "fresh"]);
         let [rebuilt, fresh] = ["dist", "fresh"].map(|name| read_folder(&folder.join(name)));
         assert!(rebuilt == fresh, "{name}");
+    }
+}
+
+/// Extends a file with zeros, which take no room on the disk. A JPEG ends before them.
+fn pad_file(path: &Path, size: u64) {
+    let file = fs::File::options().append(true).create(true).open(path);
+    file.and_then(|it| it.set_len(size)).expect("it may grow");
+}
+
+#[test]
+fn only_the_images_that_slides_show_count_towards_a_limit() {
+    let deck = create_photo_deck([encode_photo([40, 30], true, 80)]);
+    let (folder, content) = (deck.path(), deck.path().join("content"));
+    pad_file(&content.join("1.jpg"), 70 << 20);
+    pad_file(&content.join("huge.jpg"), 1 << 30);
+    pad_file(&content.join("scan.png"), 17 << 20);
+    pad_file(&content.join("map.svg"), 17 << 20);
+    fs::create_dir(content.join("originals")).expect("it is new");
+    for number in 0..1_001 {
+        pad_file(&content.join(format!("originals/{number}.jpg")), 4 << 20);
+    }
+
+    let repeated = "![a](1.jpg)\t\nB\t".repeat(8);
+    for (rest, expected) in [
+        ("![a](huge.jpg)\t1", ""),
+        ("![a](huge.jpg)\t", "more than 1024 MB of images"),
+        ("![a](scan.png)\t", "the maximum is 16,777,216"),
+        ("![a](map.svg)\t", "the maximum is 16,777,216"),
+        (&repeated, "more than 512 MB of images"),
+    ] {
+        let table = format!("title\tsubtitle\thidden\nA\t![a](1.jpg)\t\nB\t{rest}\n");
+        fs::write(content.join("slides.tsv"), table).expect("it can be written");
+        for arguments in [&["check"][..], &["check", "content/slides.tsv"]] {
+            let output = run_synod(folder, arguments);
+            let (_, errors) = stdout_and_stderr(&output);
+            assert_eq!(output.status.success(), expected.is_empty(), "{errors}");
+            assert!(errors.contains(expected), "{errors}");
+        }
+    }
+}
+
+#[test]
+fn drawings_copies_and_the_editor_get_the_bytes_of_a_photo() {
+    let photo = encode_photo([40, 30], true, 80);
+    let deck = create_photo_deck([photo.clone()]);
+    let content = deck.path().join("content");
+    let drawing =
+        "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 9 9'><image href='1.jpg'/></svg>";
+    fs::write(content.join("a.svg"), drawing).expect("it can be written");
+    let table = "title\tsubtitle\nA\t![a](a.svg)\n";
+    fs::write(content.join("slides.tsv"), table).expect("it can be written");
+    run(deck.path(), &["build"]);
+    let copy = [
+        "new",
+        "copy",
+        "--lesson",
+        "clocks",
+        "--table",
+        "content/slides.tsv",
+    ];
+    run(deck.path(), &copy);
+    assert!(read_folder(&deck.path().join("copy/content"))["1.jpg"] == photo);
+
+    let watched = WatchProcess::start(deck, &[]);
+    let data = BASE64_STANDARD.encode(&photo);
+    let response = watched.send_request(&json!({ "do": "image", "file": "1.jpg" }));
+    assert!(response.to_string().contains(&data), "{response}");
+
+    watched.send_request(&json!({ "do": "add_image", "name": "b.jpg", "data": data }));
+    assert!(content.join("b.jpg").exists());
+    let response = watched.send_request(&json!({ "do": "undo" }));
+    assert!(!content.join("b.jpg").exists(), "{response}");
+}
+
+#[test]
+fn a_watch_that_cannot_write_scales_a_photo_once() {
+    let deck = create_photo_deck([encode_photo([3_280, 2_460], true, 90)]);
+    let page = deck.path().join("dist/1.html");
+    fs::create_dir(deck.path().join("dist")).expect("it is new");
+    fs::write(&page, "mine").expect("it can be written");
+    let watched = WatchProcess::start(deck, &[]);
+    fs::remove_file(page).expect("it is there");
+    watched.wait_until("a build", |it| it.count_builds() > 0);
+    assert_eq!(watched.count_output_lines("scaling down"), 1);
+}
+
+#[test]
+fn a_watch_restores_any_deleted_file_even_if_the_deck_has_errors() {
+    let watched = WatchProcess::start(create_photo_deck([encode_small_photo()]), &["--poll"]);
+    let dist = watched.folder.path().join("dist");
+    let files = read_folder(&dist);
+    watched.save_file("deck.toml", "unknown = 1\n");
+    watched.wait_until("an error", |it| it.output().contains("unknown"));
+    for (index, name) in ["1.html", list_images(&files)[0], ".synod"]
+        .iter()
+        .enumerate()
+    {
+        fs::remove_file(dist.join(name)).expect("it is there");
+        watched.wait_until(name, |it| it.count_output_lines(" restored") > index);
+        assert!(read_folder(&dist) == files, "{name}");
     }
 }

@@ -8,7 +8,7 @@ use crate::cli::fs::locate::DEFAULT_FOLDER;
 use crate::cli::fs::named_images::{add_mentioned_images, list_shown_images};
 use crate::cli::terminal::paths::ShownPath;
 use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet, shell_quote};
-use deck::image::has_image_extension;
+use deck::image::{deferred, has_image_extension};
 use diagnostic::format_count_with_noun;
 use std::fs;
 use std::path::Path;
@@ -55,7 +55,7 @@ pub fn write_deck_with_table(
     table: &Path,
 ) -> Result<(), Failure> {
     let mut files = read_named_table(table)?;
-    add_mentioned_images(disk::parent_folder(table), &mut files, &[])?;
+    add_mentioned_images(disk::parent_folder(table), &mut files, &[]);
     let mut deck = adopt_table(lesson, files).map_err(|error| match error {
         AdoptionError::Invalid(diagnostics) => {
             print_diagnostics(options, &diagnostics);
@@ -73,9 +73,11 @@ pub fn write_deck_with_table(
         }
     })?;
 
-    // The others have been read only to be suggested, or belong to the lesson's own table.
+    // The others have been added only to be suggested, or belong to the lesson's own table.
     let shown = list_shown_images(&deck.files);
     (deck.files).retain(|name, _| !has_image_extension(name) || shown.contains(name));
+    let loaded = deck.files.values_mut().try_for_each(deferred::load);
+    loaded.map_err(Failure::System)?;
     write_deck_folder(dir, deck.files)?;
 
     let message = format!(

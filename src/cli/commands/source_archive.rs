@@ -4,7 +4,7 @@ use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
 use crate::cli::fs::named_images::list_images_in_texts;
 use crate::cli::terminal::print::print_diagnostics;
-use deck::image;
+use deck::image::{self, deferred};
 use generator::archive::{self, Files};
 use generator::site::public_copy::make_public_copy;
 use generator::site::{Inputs, Site};
@@ -25,7 +25,7 @@ pub fn pack_public_source(
             site.title
         ))
     })?;
-    keep_only_shown_images(&mut copy.content.files);
+    keep_only_shown_images(&mut copy.content.files).map_err(Failure::System)?;
 
     let folder = archive::folder_name_for_title(&site.title);
     archive::pack(&folder, &to_project_files(&copy))
@@ -33,22 +33,25 @@ pub fn pack_public_source(
 }
 
 /// Keeps the images that a text shows, and those that the visible parts of these link to.
-fn keep_only_shown_images(files: &mut Files) {
+fn keep_only_shown_images(files: &mut Files) -> Result<(), String> {
     let mut shown = BTreeSet::new();
     for name in BTreeSet::from_iter(list_images_in_texts(files)) {
-        if let Some(path) = image::look_up_image(&name, files) {
-            shown.insert(path.clone());
-            shown.extend(image::list_linked_images(path, files));
+        if let Some(path) = image::look_up_image(&name, files).cloned() {
+            files.get_mut(&path).map_or(Ok(()), deferred::load)?;
+            shown.extend(image::list_linked_images(&path, files));
+            shown.insert(path);
         }
     }
 
     for path in &shown {
+        files.get_mut(path).map_or(Ok(()), deferred::load)?;
         // A diagram is text, and has lost its comments already.
         if let Some(stripped) = image::strip_metadata(&files[path]) {
             files.insert(path.clone(), stripped);
         }
     }
     files.retain(|path, _| !image::has_image_extension(path) || shown.contains(path));
+    Ok(())
 }
 
 #[cfg(test)]
@@ -67,7 +70,7 @@ mod tests {
             ("slides.tsv", "text\n![x](a/b/my%20figure.svg)"),
         ];
         let mut files = files.map(|(path, text)| (path.into(), text.into())).into();
-        super::keep_only_shown_images(&mut files);
+        super::keep_only_shown_images(&mut files).expect("they are in memory");
         let expected = ["a/b/my figure.svg", "a/b/part.png", "slides.tsv"];
         assert!(files.keys().eq(expected));
     }

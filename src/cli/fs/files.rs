@@ -7,6 +7,7 @@
 use crate::cli::arguments::Options;
 use crate::cli::failure::Failure;
 use crate::cli::fs::disk::{self, io_failure};
+use crate::cli::fs::image_files::ImageReader;
 use crate::cli::fs::locate::{self, DEFAULT_FOLDER};
 use crate::cli::fs::named_images;
 use crate::cli::fs::sibling_tables::list_tables;
@@ -34,21 +35,19 @@ use workspace::deck_files::{
 };
 use workspace::slice::SCENES_FILE;
 
-/// The maximum size of a table, `scenes.toml`, the search cache or an image, in bytes.
+/// The maximum size of a table, `scenes.toml` or the search cache, in bytes.
 const LARGE_BYTES_MAX: u64 = 1 << 24;
 /// The maximum size of other hand-written files, in bytes.
 const TEXT_BYTES_MAX: u64 = 1 << 20;
 /// The maximum number of files and folders inside a folder.
 const ENTRIES_MAX: usize = 1_000;
 /// The maximum total size of the files inside a folder, in bytes.
-const BYTES_MAX: usize = image::TOTAL_BYTES_MAX;
-/// The maximum number of files and folders that are visited in search of nested images.
-const NESTED_ENTRIES_MAX: usize = 20_000;
+const BYTES_MAX: usize = 64 << 20;
+/// The maximum number of files and folders that are visited in search of images.
+const VISITED_ENTRIES_MAX: usize = 20_000;
 
 /// The maximum depth of a template: eight folders and the file.
 const TEMPLATE_DEPTH_MAX: usize = 9;
-/// Images down to this depth, in the deck's folder and its direct subfolders, have to be readable.
-const REQUIRED_IMAGE_DEPTH_MAX: usize = 2;
 /// The maximum length of the language in a short tag: `pt` in `pt-BR`.
 const LANGUAGE_LETTERS_MAX: usize = 3;
 
@@ -66,13 +65,13 @@ pub fn read_deck_and_mentioned_images(
     let mut inputs = read_deck_without_images(options)?;
     let files = &mut inputs.content.files;
     if let Some(table) = &options.table {
-        named_images::add_mentioned_images(&options.content, files, texts)?;
+        named_images::add_mentioned_images(&options.content, files, texts);
         let beside_table = disk::parent_folder(table);
         if beside_table != options.content {
-            named_images::add_mentioned_images(beside_table, files, texts)?;
+            named_images::add_mentioned_images(beside_table, files, texts);
         }
-    } else {
-        files.extend(read_all_images(&options.content)?);
+    } else if !add_all_images(&options.content, files) {
+        named_images::add_mentioned_images(&options.content, files, texts);
     }
     Ok(inputs)
 }
@@ -241,19 +240,10 @@ fn read_templates(options: &Options) -> Result<Folder, Failure> {
     })
 }
 
-fn read_all_images(folder: &Path) -> Result<Files, Failure> {
-    let mut images =
-        read_matching_files(folder, REQUIRED_IMAGE_DEPTH_MAX, &is_image, LARGE_BYTES_MAX)?;
-    let n_bytes = images.values().map(Vec::len).sum();
-    images.extend(read_nested_images(folder, n_bytes));
-    Ok(images)
-}
-
-/// Reads the images that are two or more folders deep. `n_bytes` is the total size of the others.
-/// Such folders may hold unrelated files, so whatever is too large or unreadable is skipped: it is
-/// an error only if a slide shows it.
-fn read_nested_images(folder: &Path, mut n_bytes: usize) -> Files {
-    let entries = WalkDir::new(folder)
+/// Adds the images in a folder and its subfolders. Returns `false` if it has too many files for
+/// that. An image that is too large or unreadable is an error only if a slide shows it.
+fn add_all_images(folder: &Path, files: &mut Files) -> bool {
+    let mut entries = WalkDir::new(folder)
         .follow_links(true)
         // The walk counts the file itself as one more level.
         .max_depth(image::DEPTH_MAX + 1)
@@ -261,27 +251,16 @@ fn read_nested_images(folder: &Path, mut n_bytes: usize) -> Files {
         .into_iter()
         .filter_entry(is_root_or_not_hidden);
 
-    let mut images = Files::new();
-    for entry in entries.take(NESTED_ENTRIES_MAX).flatten() {
-        let bytes_left = image::TOTAL_BYTES_MAX.saturating_sub(n_bytes);
-        let bytes_max = bytes_left.min(image::FILE_BYTES_MAX) as u64;
-        if entry.depth() > REQUIRED_IMAGE_DEPTH_MAX
-            && let Ok(name) = relative_name(folder, entry.path())
+    let mut reader = ImageReader::default();
+    for entry in entries.by_ref().take(VISITED_ENTRIES_MAX).flatten() {
+        if let Ok(name) = relative_name(folder, entry.path())
             && is_image(&name)
-            && let Some(bytes) = read_unless_too_large(&entry, bytes_max)
+            && let Some(bytes) = reader.make_entry(entry.path())
         {
-            n_bytes += bytes.len();
-            images.insert(name, bytes);
+            files.insert(name, bytes);
         }
     }
-    images
-}
-
-fn read_unless_too_large(entry: &DirEntry, bytes_max: u64) -> Option<Vec<u8>> {
-    if entry.metadata().ok()?.len() > bytes_max {
-        return None;
-    }
-    disk::read_file_with_limit(entry.path(), bytes_max).ok()?
+    entries.next().is_none()
 }
 
 fn is_image(path: &str) -> bool {

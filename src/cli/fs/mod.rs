@@ -3,6 +3,7 @@
 pub(crate) mod course;
 pub(crate) mod disk;
 pub(crate) mod files;
+pub(crate) mod image_files;
 pub(crate) mod locate;
 pub(crate) mod lock;
 pub(crate) mod manifest;

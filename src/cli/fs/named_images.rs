@@ -1,12 +1,10 @@
-//! Reads only those images of a folder that the texts of a deck mention. A table may be in a folder
+//! Finds only those images of a folder that the texts of a deck mention. A table may be in a folder
 //! such as *Downloads*, whose other files can be huge, unreadable or private.
 
-use crate::cli::failure::Failure;
-use crate::cli::fs::disk;
-use crate::cli::terminal::paths::ShownPath;
+use crate::cli::fs::image_files::ImageReader;
 use deck::columns::uses::SlideSchema;
 use deck::image;
-use deck::image::raster_image;
+use deck::image::{deferred, raster_image};
 use deck::slides::image_uses::list_image_names;
 use diagnostic::{Diagnostics, Source, suggest};
 use generator::site::TRANSLATIONS_DIR;
@@ -24,11 +22,11 @@ pub fn add_mentioned_images(
     folder: &Path,
     files: &mut BTreeMap<String, Vec<u8>>,
     texts: &[String],
-) -> Result<(), Failure> {
+) {
     let mut names: Vec<String> = texts.iter().flat_map(|text| images_in_text(text)).collect();
     names.extend(files.keys().flat_map(|path| images_in_file(path, files)));
     let mut listings = Listings::default();
-    let mut n_bytes = 0;
+    let mut reader = ImageReader::default();
 
     while let Some(mention) = names.pop() {
         for wanted in image::possible_paths(&mention) {
@@ -36,23 +34,13 @@ pub fn add_mentioned_images(
             let Some((name, path)) = found.filter(|(name, _)| !files.contains_key(name)) else {
                 continue;
             };
-            let read = disk::read_file_with_limit(&path, image::FILE_BYTES_MAX as u64);
-            let is_mentioned = image::comparable_path(&name) == image::comparable_path(&wanted);
-            let read = if is_mentioned {
-                read?
-            } else {
-                read.unwrap_or(None)
+            let Some(bytes) = reader.make_entry(&path) else {
+                continue;
             };
-            let Some(bytes) = read else { continue };
-            n_bytes += bytes.len();
-            if n_bytes > image::TOTAL_BYTES_MAX {
-                return Err(too_many_images_failure(&path));
-            }
             files.insert(name.clone(), bytes);
             names.extend(images_in_file(&name, files));
         }
     }
-    Ok(())
 }
 
 /// Lists the images among `files` that a text shows, and those that these link to.
@@ -91,7 +79,9 @@ fn images_in_file(path: &str, files: &BTreeMap<String, Vec<u8>>) -> Vec<String> 
     } else if path.ends_with(".protocol") {
         vec![decode().text.clone()]
     } else if path.to_lowercase().ends_with(".svg") {
-        return images_in_drawing(path, &decode().text);
+        let drawing = deferred::read(bytes).unwrap_or_default();
+        let source = Source::from_bytes(path, &drawing, &mut Diagnostics::new());
+        return images_in_drawing(path, &source.text);
     } else {
         Vec::new()
     };
@@ -210,13 +200,4 @@ fn simplify_name(name: &str) -> String {
     let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
     let stem = raster_image::normalize_to_nfc(stem).to_lowercase();
     stem.chars().filter(|it| it.is_alphanumeric()).collect()
-}
-
-fn too_many_images_failure(last: &Path) -> Failure {
-    Failure::System(format!(
-        "the images of this deck have more than {} MB (the limit was reached at `{}`); scale some \
-         of them down",
-        image::TOTAL_BYTES_MAX >> 20,
-        last.shown()
-    ))
 }

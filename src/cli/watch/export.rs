@@ -1,17 +1,20 @@
 //! Makes the files that the editor's *Export* downloads.
 
 use crate::cli::failure::Failure;
+use crate::cli::fs::named_images::list_shown_images;
+use crate::cli::fs::output::and_n_more_suffix;
 use crate::cli::images::{FILE_BYTES_MAX, describe_large_file};
 use crate::cli::render::exam::draw_seed;
 use crate::cli::render::pdf::print_page;
 use crate::cli::render::screen::ScreenFormat;
+use deck::image::{SHOWN_BYTES_MAX, deferred};
 use diagnostic::Diagnostics;
 use generator::archive;
 use generator::site::Inputs;
 use generator::site::exam::{Exam, SHEETS_MAX, render_exam};
 use generator::site::screen::{Selection, render_screen_page};
 use std::path::Path;
-use workspace::deck_files::to_project_files;
+use workspace::deck_files::{CONTENT_FOLDER, to_project_files};
 use workspace::export::{
     ExportFormat, Exported, build_for_export, export_editable_copy, export_slides,
 };
@@ -31,7 +34,7 @@ fn create_file(inputs: &Inputs, format: &str, warnings: &mut Vec<String>) -> Exp
     match format {
         "zip" => export_slides(inputs.clone(), ExportFormat::Zip),
         "single" => export_slides(inputs.clone(), ExportFormat::Single),
-        "copy" => export_editable_copy(inputs, &to_project_files(inputs)),
+        "copy" => export_copy(inputs, warnings),
         "pdf" => export_for_screen(inputs, ScreenFormat::Pdf, false),
         "pptx" => export_for_screen(inputs, ScreenFormat::PowerPoint, false),
         "pptx notes" => export_for_screen(inputs, ScreenFormat::PowerPoint, true),
@@ -46,6 +49,29 @@ fn create_file(inputs: &Inputs, format: &str, warnings: &mut Vec<String>) -> Exp
             export_exam(inputs, exam, warnings)
         }
     }
+}
+
+/// Exports the files from which a deck is made. Images that no text shows are left out if they
+/// cannot be read, or if all images together are more than a deck may show.
+fn export_copy(inputs: &Inputs, warnings: &mut Vec<String>) -> Exported {
+    let shown = list_shown_images(&inputs.content.files);
+    let mut files = to_project_files(inputs);
+    let n_bytes: u64 = files.values().map(|it| deferred::file_size(it)).sum();
+
+    let mut left_out = Vec::new();
+    for (path, entry) in files.iter_mut().filter(|it| deferred::is_deferred(it.1)) {
+        if shown.contains(path.strip_prefix(CONTENT_FOLDER).unwrap_or(path)) {
+            deferred::load(entry)?;
+        } else if n_bytes > SHOWN_BYTES_MAX || deferred::load(entry).is_err() {
+            left_out.push(path.clone());
+        }
+    }
+    files.retain(|path, _| !left_out.contains(path));
+    warnings.extend(left_out.first().map(|first| {
+        let more = and_n_more_suffix(left_out.len());
+        format!("the copy has no room for `{first}`, which no slide shows{more}")
+    }));
+    export_editable_copy(inputs, &files)
 }
 
 /// Parses `exam SHEETS` or `exam SHEETS SEED`.

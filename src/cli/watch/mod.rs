@@ -17,8 +17,8 @@ use crate::cli::failure::Failure;
 use crate::cli::fs::files;
 use crate::cli::fs::locate;
 use crate::cli::fs::missing_scenes::warn_about_missing_scenes;
-use crate::cli::fs::output;
-use crate::cli::images::scale_down_photos;
+use crate::cli::fs::output::{self, OutputChanges};
+use crate::cli::images::{list_photos, reuse_scaled_photos, scale_down_photos};
 use crate::cli::render::previews;
 use crate::cli::search_thread::SearchThread;
 use crate::cli::terminal::paths::ShownPath;
@@ -27,11 +27,13 @@ use crate::cli::watch::folder_watcher::{FolderWatcher, WatchEvent};
 use crate::cli::watch::save::EditorRequest;
 use crate::cli::watch::serve::Server;
 use crate::cli::watch::written::WrittenFiles;
-use deck::image::has_image_extension;
+use deck::image::raster_image::normalize_to_nfc;
+use deck::image::{Image, deferred, has_image_extension};
 use diagnostic::escape::escape_for_terminal;
 use diagnostic::{Diagnostic, format_count_with_noun, report};
 use generator::site::{BuildOptions, DeckReader, Folder, Inputs, Site};
 use serde_json::Value;
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::mpsc::Sender;
@@ -95,6 +97,8 @@ pub fn watch_and_serve_with_callback(
         last_read: None,
         written: WrittenFiles::default(),
         write_failure: None,
+        photos: Vec::new(),
+        added_images: BTreeSet::new(),
         last_good_deck: Arc::default(),
         printed_warnings: Vec::new(),
     };
@@ -149,6 +153,10 @@ struct Watch<'a> {
     written: WrittenFiles,
     /// The reason and the time, if the last build could not be written.
     write_failure: Option<(String, Instant)>,
+    /// The scaled photos of the last build. The next one finds them as long as they are kept here.
+    photos: Vec<Arc<Image>>,
+    /// The images that the editor has added. Undo compares their bytes, so they are not deferred.
+    added_images: BTreeSet<String>,
     /// The last whole build without errors. A preview may turn out to be part of a failing one.
     last_good_deck: Arc<LiveDeck>,
     printed_warnings: Vec<WarningKey>,
@@ -210,10 +218,22 @@ impl Watch<'_> {
         {
             // There is no event when the output folder becomes writable again.
             self.rebuild();
-        } else if self.server.live_deck().is_current()
-            && !self.options.out.join("index.html").exists()
+        } else if self.write_failure.is_none() && self.written.has_deleted_files(&self.options.out)
         {
-            // Somebody has deleted the output folder, perhaps with `git clean`.
+            self.restore_deleted_files();
+        }
+    }
+
+    /// Writes what somebody has deleted from the output folder, perhaps with `git clean`. That
+    /// needs no build, so it also works while the deck has errors.
+    fn restore_deleted_files(&mut self) {
+        let site = self.written.to_site(&self.options.out);
+        if let Some(Ok(changes)) = site.map(|site| self.write(&site)) {
+            let files = format_count_with_noun(changes.written.len(), "file");
+            let _ = print_unless_quiet(self.options, &format!("{files} restored\n"));
+        } else {
+            // A build reports what is in the way, and retries.
+            self.written = WrittenFiles::default();
             self.rebuild();
         }
     }
@@ -237,7 +257,12 @@ impl Watch<'_> {
             match self.read_inputs_once_fully_written(&request) {
                 Ok(inputs) => {
                     self.workspace.set_inputs(inputs);
-                    self.workspace.handle_request(&body, save)
+                    self.workspace.handle_request(&body, &mut |changes| {
+                        let new = changes.iter().filter(|change| change.before.is_none());
+                        let images = new.filter(|change| has_image_extension(&change.name));
+                        (self.added_images).extend(images.map(|change| change.name.clone()));
+                        save(changes)
+                    })
                 }
                 Err(message) => (EditError::from_message(message).into(), false),
             }
@@ -270,16 +295,22 @@ impl Watch<'_> {
     }
 
     fn read_inputs(&self, request: &str) -> Result<Inputs, String> {
+        let mut mentions = Vec::new();
+        collect_strings(
+            serde_json::from_str(request).unwrap_or_default(),
+            &mut mentions,
+        );
+        let n_requested = mentions.len();
         // An image that no text mentions any more stays in the deck, because undo may need it.
-        let mut mentions: Vec<String> = self.loaded_images().cloned().collect();
-        if self.options.table.is_some() {
-            collect_strings(
-                serde_json::from_str(request).unwrap_or_default(),
-                &mut mentions,
-            );
-        }
+        mentions.extend(self.loaded_images().cloned());
         let inputs = files::read_deck_and_mentioned_images(self.options, &mentions);
         let mut inputs = inputs.map_err(Failure::into_message)?;
+
+        // The editor may ask for an image itself. A build reports one that cannot be read.
+        for name in mentions[..n_requested].iter().chain(&self.added_images) {
+            let entry = inputs.content.files.get_mut(&normalize_to_nfc(name));
+            let _ = entry.map(deferred::load);
+        }
         inputs.extras = BuildOptions {
             notes: self.writes_notes,
             single: output::has_single_file_deck(&self.options.out),
@@ -318,7 +349,9 @@ impl Watch<'_> {
         let mut site = build.site.take().expect("there are no errors");
 
         self.print_new_warnings(&build.diagnostics);
+        reuse_scaled_photos(self.options, &site);
         scale_down_photos(self.options, &site);
+        self.photos = list_photos(&site);
         let published = previews::add_link_preview_images(self.options, &mut site, false)
             .and_then(|()| self.write_and_serve(site, &build, started));
         match published {
@@ -358,15 +391,20 @@ impl Watch<'_> {
         eprint_styled(&report::render(&new));
     }
 
+    fn write(&mut self, site: &Site) -> Result<OutputChanges, Failure> {
+        let current = self.written.list_current(&self.options.out, site);
+        let changes = write_site(self.options, site, &current)?;
+        self.written.record(&self.options.out, site, &current);
+        Ok(changes)
+    }
+
     fn write_and_serve(
         &mut self,
         mut site: Site,
         build: &Build,
         started: Instant,
     ) -> Result<(), Failure> {
-        let current = self.written.list_current(&self.options.out, &site);
-        let changes = write_site(self.options, &site, &current)?;
-        self.written.record(&self.options.out, &site, &current);
+        let changes = self.write(&site)?;
         if site.omits_notes() && !std::mem::replace(&mut self.has_reported_notes, true) {
             let hint = "only the presenter view that is served here shows them";
             let _ = report_omitted_notes(self.options, true, hint);

@@ -1,9 +1,10 @@
 //! Remembers the files that `synod watch` has written, so that a rebuild neither encodes nor reads
-//! those that have stayed the same.
+//! those that have stayed the same, and so that deleted ones can be restored.
 
-use crate::cli::fs::manifest::DECK_MANIFEST;
+use crate::cli::fs::manifest::{DECK_MANIFEST, read_deck_manifest};
 use generator::page::chunks::Contents;
 use generator::site::Site;
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::time::SystemTime;
@@ -32,6 +33,26 @@ impl WrittenFiles {
             written.is_some_and(|(old, stamp)| old == *contents && is_untouched(name, *stamp))
         });
         files.into_keys().collect()
+    }
+
+    /// Returns whether a file is missing from `folder`, and no other build has removed it.
+    pub fn has_deleted_files(&self, folder: &Path) -> bool {
+        let is_missing = |name: &str| read_stamp(folder, name).is_none();
+        if is_missing(DECK_MANIFEST) {
+            return self.manifest.is_some();
+        }
+        let manifest = LazyCell::new(|| read_deck_manifest(folder));
+        (self.files.keys()).any(|name| is_missing(name) && manifest.has_file(name))
+    }
+
+    /// Returns the files as a site, unless another build has written to `folder` since.
+    pub fn to_site(&self, folder: &Path) -> Option<Site> {
+        let files = self.files.iter();
+        let is_ours = read_stamp(folder, DECK_MANIFEST).is_none_or(|it| Some(it) == self.manifest);
+        is_ours.then(|| Site {
+            files: (files.map(|(name, (file, _))| (name.clone(), file.clone()))).collect(),
+            ..Site::default()
+        })
     }
 
     /// Records that `site` has been written to `folder`, which had the `current` files before.

@@ -1,5 +1,6 @@
 //! Finds the image that a text names among the files of a deck, and prepares it for pages.
 
+pub mod deferred;
 pub(crate) mod options;
 pub mod pdf_page;
 mod prepared;
@@ -19,10 +20,12 @@ use std::collections::BTreeMap;
 /// The file extensions of images that all browsers show, and of Mermaid's diagrams.
 pub const EXTENSIONS: [&str; 8] = ["avif", "gif", "jpeg", "jpg", "mmd", "png", "svg", "webp"];
 
-/// The maximum size of an image file, in bytes.
+/// The maximum size of an image file, in bytes. A JPEG on the disk may be larger.
 pub const FILE_BYTES_MAX: usize = 16 << 20;
-/// The maximum size of all images of a deck, in bytes.
+/// The maximum size of the images that are among the files of a deck, and not [`deferred`].
 pub const TOTAL_BYTES_MAX: usize = 64 << 20;
+/// The maximum size of all images that the slides of a deck show, in bytes.
+pub const SHOWN_BYTES_MAX: u64 = 1 << 30;
 /// The maximum number of folders between the folder of a deck and an image.
 pub const DEPTH_MAX: usize = 8;
 
@@ -110,14 +113,6 @@ pub fn find_image_file<'f>(
     // Other images may be in the folder without having been read.
     if hint.instead.as_ref().is_none_or(|fix| fix.meant.is_none()) {
         hint.text = "write its whole file name, and save it next to the table of slides".into();
-    }
-    // Nested folders may hold anything, so files beyond the limits are skipped there.
-    if depth > 1 {
-        hint.text += &format!(
-            " (in nested folders, Synod skips images over {} MB and stops at {} MB in total)",
-            FILE_BYTES_MAX >> 20,
-            TOTAL_BYTES_MAX >> 20
-        );
     }
     Err((format!("cannot find the image `{name}`"), hint))
 }

@@ -9,7 +9,9 @@ use crate::code::highlight::escape_html;
 use crate::image::raster_image::detect_format_and_size;
 use crate::image::strip::svg::ImageError;
 use crate::image::strip::{NESTING_MAX, find_orientation, strip_metadata};
-use crate::image::{find_image_file, is_full_path, path_in_deck, svg_image};
+use crate::image::{
+    TOTAL_BYTES_MAX, deferred, find_image_file, is_full_path, path_in_deck, svg_image,
+};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use diagnostic::help::Help;
@@ -35,6 +37,13 @@ const BYTES_MAX: usize = 2_000_000;
 /// The subtype of the media type of an SVG.
 const SVG_SUBTYPE: &str = "svg+xml";
 
+/// The path of a file, and the length and the checksum of its entry.
+type FileKey = (String, usize, u32);
+
+/// The raster images that have been prepared and may still be in use. They are needed again in
+/// each translation, in each rebuild, and whenever the editor tries out a change.
+static IN_USE: Mutex<BTreeMap<FileKey, Weak<Image>>> = Mutex::new(BTreeMap::new());
+
 /// An image for a page.
 pub struct Image {
     /// Its path in the deck.
@@ -49,8 +58,8 @@ pub struct Image {
     orientation: u8,
     /// If it is large, a hash of its contents.
     id: Option<String>,
-    /// If it has too many pixels, the file with fewer.
-    scaled: Option<OnceLock<Vec<u8>>>,
+    /// If it has too many pixels, the file with fewer, unless it turns out that there is none.
+    scaled: Option<OnceLock<Option<Vec<u8>>>>,
 }
 
 impl Image {
@@ -61,9 +70,33 @@ impl Image {
         files: &BTreeMap<String, Vec<u8>>,
     ) -> Result<Arc<Image>, (String, Help)> {
         let path = find_image_file(name, files)?;
-        let image = match imagesize::image_type(&files[path]) {
-            Ok(_) => find_or_prepare_raster(path, &files[path]).ok_or(ImageError::Invalid),
-            Err(_) => prepare_svg(path, files).map(Arc::new),
+        let key = (
+            path.clone(),
+            files[path].len(),
+            crc32fast::hash(&files[path]),
+        );
+        if let Some(image) = lock(&IN_USE).get(&key).and_then(Weak::upgrade) {
+            return Ok(image);
+        }
+
+        let unreadable = |reason| {
+            let help = "scale it down, or save it again".into();
+            (format!("cannot show `{name}`: {reason}"), help)
+        };
+        let bytes = deferred::read(&files[path]).map_err(unreadable)?;
+        let image = if imagesize::image_type(&bytes).is_ok() {
+            let image = prepare_raster(path, &bytes).ok_or(ImageError::Invalid);
+            image.map(|image| share_raster(key, image))
+        } else {
+            match prepare_svg(path, files) {
+                // The drawing, or an image that it links to, may be only a key.
+                Err(_) if files.values().any(|entry| deferred::is_deferred(entry)) => prepare_svg(
+                    path,
+                    &read_drawing(path, &bytes, files).map_err(unreadable)?,
+                ),
+                image => image,
+            }
+            .map(Arc::new)
         };
         image.map_err(|error| describe_error(name, error))
     }
@@ -84,13 +117,14 @@ impl Image {
 
     /// Returns the file that is published. The first call for a photo may have to scale it down.
     pub fn bytes(&self) -> &[u8] {
-        let Some(scaled) = &self.scaled else {
-            return &self.stripped;
-        };
-        scaled.get_or_init(|| {
-            photo::scale_down(&self.stripped, self.stored_size, self.orientation)
-                .unwrap_or_else(|| self.stripped.clone())
-        })
+        let scale_down = || photo::scale_down(&self.stripped, self.stored_size, self.orientation);
+        let scaled = self.scaled.as_ref().map(|it| it.get_or_init(scale_down));
+        scaled.and_then(Option::as_ref).unwrap_or(&self.stripped)
+    }
+
+    /// Returns whether it is a photo with so many pixels that it is scaled down.
+    pub fn is_scaled(&self) -> bool {
+        self.scaled.is_some()
     }
 
     /// Returns whether [`Image::bytes`] still has to scale it down.
@@ -100,7 +134,8 @@ impl Image {
 
     /// Takes the file that an earlier build has published at [`Image::file_path`].
     pub fn reuse_scaled_file(&self, bytes: Vec<u8>) {
-        let _ = self.scaled.as_ref().map(|scaled| scaled.set(bytes));
+        let file = (bytes != self.stripped).then_some(bytes);
+        let _ = self.scaled.as_ref().map(|scaled| scaled.set(file));
     }
 
     /// Returns the path of a large image in a built deck. It changes whenever the bytes do.
@@ -240,22 +275,14 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Prepares a raster image, unless the same file has been prepared and is still in use. That is so
-/// in each translation, in each rebuild, and whenever the editor tries out a change.
-fn find_or_prepare_raster(path: &str, bytes: &[u8]) -> Option<Arc<Image>> {
-    /// The path, the length and the checksum of a file.
-    type FileKey = (String, usize, u32);
-    static IN_USE: Mutex<BTreeMap<FileKey, Weak<Image>>> = Mutex::new(BTreeMap::new());
-
-    let key = (path.to_string(), bytes.len(), crc32fast::hash(bytes));
+/// Adds an image to [`IN_USE`], unless another thread has been faster with the same one.
+fn share_raster(key: FileKey, image: Image) -> Arc<Image> {
     let mut in_use = lock(&IN_USE);
-    if let Some(image) = in_use.get(&key).and_then(Weak::upgrade) {
-        return Some(image);
-    }
-    let image = Arc::new(prepare_raster(path, bytes)?);
+    let earlier = in_use.get(&key).and_then(Weak::upgrade);
+    let image = earlier.unwrap_or_else(|| Arc::new(image));
     in_use.retain(|_, image| image.strong_count() > 0);
     in_use.insert(key, Arc::downgrade(&image));
-    Some(image)
+    image
 }
 
 fn prepare_raster(path: &str, bytes: &[u8]) -> Option<Image> {
@@ -286,6 +313,28 @@ fn prepare_raster(path: &str, bytes: &[u8]) -> Option<Image> {
         id,
         scaled: is_scaled.then(OnceLock::new),
     })
+}
+
+/// Returns the files of a deck with the contents of only one `drawing`, and of the images that it
+/// links to.
+fn read_drawing(
+    path: &str,
+    drawing: &[u8],
+    files: &BTreeMap<String, Vec<u8>>,
+) -> Result<BTreeMap<String, Vec<u8>>, String> {
+    let mut needed = BTreeMap::from_iter(files.keys().map(|path| (path.clone(), Vec::new())));
+    needed.insert(path.to_string(), drawing.to_vec());
+    let mut n_bytes = 0;
+    for linked in svg_image::list_linked_images(path, &needed) {
+        n_bytes += deferred::file_size(&files[&linked]);
+        if n_bytes > TOTAL_BYTES_MAX as u64 {
+            let limit = TOTAL_BYTES_MAX >> 20;
+            return Err(format!("it links to more than {limit} MB of images"));
+        }
+        let bytes = deferred::read(&files[&linked])?.into_owned();
+        needed.insert(linked, bytes);
+    }
+    Ok(needed)
 }
 
 fn prepare_svg(path: &str, files: &BTreeMap<String, Vec<u8>>) -> Result<Image, ImageError> {

@@ -18,6 +18,7 @@
 //! continues in `site::check`.
 
 mod cover;
+mod image_sizes;
 mod protocols;
 mod scene_texts;
 
@@ -222,6 +223,10 @@ impl<'a> DeckParser<'a> {
                 .map(|settings| settings.numbering.clone())
                 .unwrap_or_default(),
         };
+        if let Some(error) = image_sizes::find_size_error(table, &names, captions.files) {
+            diagnostics.push(error);
+            return None;
+        }
         let slides = parse_slides(table, &names, captions, diagnostics);
 
         // Invalid settings only stop us here, after the errors in the rows have been reported.
