@@ -22,6 +22,7 @@ const options = {
 const { outputFiles } = await build({
   ...options,
   entryPoints: {
+    address: "first/address.js",
     first: "first/main.js",
     paper: "paper/main.js",
     player: "player/main.js",

@@ -2,16 +2,18 @@
  * The script of the printable document. Its address names what to print, such as `print.html#4` for
  * four slides per sheet, so that a link or a program can choose it.
  */
-import "../first/address.js";
 import { find, findAll, make } from "../shared/make.js";
 import { arrange } from "../reader/arrange.js";
 import { hangLines } from "../reader/code_lines.js";
 import { continueDiagrams, flowDiagrams, narrowDiagrams } from "./diagrams.js";
 import { keepPhotosSmall } from "./photos.js";
 import { addEnding, takeAnswer } from "./sheets.js";
+import { restoreSizes, shrinkToSheets, shrinkToWidth } from "./whole.js";
 
 /** The rest of a wrapped line of code is indented by at most this many characters. */
 const HANG_MAX = 28;
+/** The width of A4 within its margins. Letter is wider. */
+const PAPER_WIDTH = "182mm";
 
 const choices = findAll("[name=print]");
 const style = /** @type {CSSStyleSheet} */ (document.styleSheets[0]);
@@ -58,17 +60,12 @@ function roomOn(sheet) {
   };
 }
 
-/** Makes figures, and texts below drawn pictures, smaller that are too long for their sheet. */
-function fit() {
-  const captions = findAll(".sheet:not([data-room]) > .caption");
-  for (const text of [...findAll(".sheet > .algorithm"), ...captions]) {
-    const sheet = text.parentElement;
-    text.style.fontSize = "";
-    let size = parseFloat(getComputedStyle(text).fontSize);
-    while (size > 9 && sheet.scrollHeight > sheet.clientHeight) {
-      text.style.fontSize = `${--size}px`;
-    }
-  }
+/** Shrinks the tables and formulas that are wider than A4, which a script cannot measure. */
+function shrinkToPaper() {
+  const { style: main } = find(".paper > main");
+  Object.assign(main, { width: PAPER_WIDTH, padding: "0" });
+  shrinkToWidth(findAll(".sheet > .caption"));
+  main.cssText = "";
 }
 
 /**
@@ -106,6 +103,7 @@ function show() {
   const { value, dataset, classList } = choices.find((choice) => choice.checked);
 
   restoreSheets();
+  restoreSizes();
   if (value === "quiz") removeAnswers();
   if (classList.contains("several")) findAll(".has-ending").forEach(addEnding);
   // Each sheet takes a layout of the whole document, and plain text that flows needs none.
@@ -116,14 +114,17 @@ function show() {
     delete document.body.dataset.print;
     for (const sheet of sheets()) {
       delete sheet.dataset.room;
-      // Code was fitted to the much larger text of a slide.
-      for (const part of [sheet, ...findAll("pre", sheet)]) part.style.cssText = "";
+      // These were fitted to the much larger text of a slide.
+      for (const part of [sheet, ...findAll("pre, table", sheet)]) part.style.cssText = "";
     }
     findAll(".sheet").forEach(flowDiagrams);
+    shrinkToPaper();
   } else {
     findAll(".sheet").forEach(continueDiagrams);
     document.body.dataset.print = value;
     findAll(".solutions").forEach(flowDiagrams);
+    shrinkToSheets(findAll(".sheet:not(.run, .diagram)"));
+    shrinkToWidth(findAll(":is(.notes, .solutions) .caption"));
   }
 
   while (style.cssRules[last]) style.deleteRule(last);
@@ -137,7 +138,6 @@ function show() {
     const isShorter = `@media print and (max-${length}: 1100px)`;
     style.insertRule(`${isShorter} { .paper > main { zoom: 0.94 } }`, last);
   } else if (paper) style.insertRule(`@page { size: ${paper} }`, last);
-  fit();
 }
 
 /** Chooses what the address names. */

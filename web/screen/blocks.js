@@ -7,7 +7,7 @@
 import { findAll } from "../shared/make.js";
 import { measureDrawing } from "./drawing.js";
 import { measureBackdrop, measureImage } from "./images.js";
-import { colourOf, contentFrameOf, frameOf, insetsOf, union } from "./measure.js";
+import { colourOf, contentFrameOf, frameOf, insetsOf, lengthOf, union } from "./measure.js";
 import { hasText, isBlock, linesOf, listStyleOf, paragraphOf, paragraphsIn } from "./text.js";
 
 /** The blocks whose children stand side by side. */
@@ -21,7 +21,7 @@ const SLACK = 3;
 /** The border on one side. @type {(element: Element, side: string) => Line | undefined} */
 function borderOf(element, side) {
   const style = getComputedStyle(element);
-  const width = parseFloat(style.getPropertyValue(`border-${side}-width`));
+  const width = lengthOf(element, `border-${side}-width`);
   const colour = colourOf(style.getPropertyValue(`border-${side}-color`));
   return width && colour ? { width, colour } : undefined;
 }
@@ -31,7 +31,7 @@ function surfaceOf(block) {
   const style = getComputedStyle(block);
   const [fill, line] = [colourOf(style.backgroundColor), borderOf(block, "top")];
   // With a bar at its side, round corners would stick out.
-  const rounded = block.matches("blockquote") ? 0 : parseFloat(style.borderTopLeftRadius);
+  const rounded = block.matches("blockquote") ? 0 : lengthOf(block, "border-top-left-radius");
   return fill || line ? { fill, line, geometry: rounded ? { rounded } : undefined } : undefined;
 }
 
@@ -109,7 +109,7 @@ function measureFlow(lines, block) {
   const [left, , width] = contentFrameOf(block);
   const [, top, , height] = union(shown.map(frameOf));
   const style = getComputedStyle(block);
-  const gap = style.columnCount === "2" ? parseFloat(style.columnGap) : undefined;
+  const gap = style.columnCount === "2" ? lengthOf(block, "column-gap") : undefined;
   const column = gap ? (width + gap) / 2 : Infinity;
 
   const starts = new Map();

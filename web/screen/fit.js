@@ -71,5 +71,4 @@ export function fitSlide(slide) {
     shrink(texts, SMALLEST, fitsIn(BELOW_PICTURE_MOST));
   }
   findAll(".rule", slide).forEach(foldRule);
-  shrink(findAll(".algorithm", slide), SMALLEST, (it) => it.scrollHeight <= it.clientHeight + 1);
 }

@@ -102,7 +102,8 @@ export function measureBackdrop(backdrop) {
 
 /** An image of a formula, with the styles that it has on the page. @param {HTMLElement} formula */
 function drawFormula(formula) {
-  const [, , width, height] = frameOf(formula).map((length) => length + 2 * FORMULA_MARGIN);
+  const [, , width, height] = frameOf(formula)
+    .map((length) => length / formula.currentCSSZoom + 2 * FORMULA_MARGIN);
   const { color, fontSize } = getComputedStyle(formula);
   const copy = /** @type {HTMLElement} */ (formula.cloneNode(true));
   Object.assign(copy.style, { color, fontSize, margin: `${FORMULA_MARGIN}px` });

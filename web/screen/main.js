@@ -6,6 +6,7 @@ import { find, findAll, make } from "../shared/make.js";
 import { continueDiagrams } from "../paper/diagrams.js";
 import { keepPhotosSmall } from "../paper/photos.js";
 import { addStagesOfCode, copySheet, takeAnswer } from "../paper/sheets.js";
+import { shrinkToSheets } from "../paper/whole.js";
 import { measureAccent, measureBlock } from "./blocks.js";
 import { fitSlide } from "./fit.js";
 import { replaceInlineFormulas } from "./formulas.js";
@@ -23,10 +24,9 @@ function fitSlides() {
     if (takeAnswer(card).length) card.after(back);
   }
   findAll("article").forEach(fitSlide);
-  for (const sheet of findAll(".sheet")) {
-    continueDiagrams(sheet);
-    addStagesOfCode(sheet);
-  }
+  findAll(".sheet").forEach(continueDiagrams);
+  shrinkToSheets(findAll(".sheet"));
+  findAll(".sheet").forEach(addStagesOfCode);
 }
 
 /** @param {HTMLElement} sheet */

@@ -16,12 +16,17 @@ export function frameOf(element) {
   return [x - origin.x, y - origin.y, width, height];
 }
 
+/**
+ * A length from the style of an element, in the pixels of its sheet. A long text is zoomed out.
+ * @type {(element: Element, property: string) => number}
+ */
+export const lengthOf = (element, property) =>
+  (parseFloat(getComputedStyle(element).getPropertyValue(property)) || 0) * element.currentCSSZoom;
+
 /** Its padding and border at the left, top, right and bottom. @param {Element} element */
 export function insetsOf(element) {
-  const style = getComputedStyle(element);
-  const length = (/** @type {string} */ name) => parseFloat(style.getPropertyValue(name)) || 0;
   return ["left", "top", "right", "bottom"].map((side) =>
-    length(`padding-${side}`) + length(`border-${side}-width`));
+    lengthOf(element, `padding-${side}`) + lengthOf(element, `border-${side}-width`));
 }
 
 /** Its frame without padding and border. @type {(element: Element) => Frame} */

@@ -4,7 +4,7 @@
  * @import { Paragraph, Run } from "./types.js"
  */
 import { findAll, make } from "../shared/make.js";
-import { colourOf, frameOf, linkOf } from "./measure.js";
+import { colourOf, frameOf, lengthOf, linkOf } from "./measure.js";
 
 /** What stands in a line of text, but is no text. */
 export const OBJECTS = "img, .sized, .logo, math";
@@ -75,7 +75,7 @@ export function styleOf(inner, block) {
     math: inner.closest(".formula"),
   }).flatMap(([name, isSet]) => (isSet ? [name] : []));
   // PowerPoint makes indices smaller by itself.
-  const size = parseFloat(getComputedStyle(script?.parentElement ?? inner).fontSize);
+  const size = lengthOf(script?.parentElement ?? inner, "font-size");
   return { text: "", size, colour: colourOf(style.color), highlight, styles, link: linkOf(inner) };
 }
 
@@ -157,7 +157,7 @@ export function listStyleOf(block, starts) {
   // On the level of the items, a paragraph without a number would start the count anew.
   if (paragraphsIn(item)[0] !== block) return { level: level + 1 };
 
-  const size = parseFloat(getComputedStyle(block).fontSize);
+  const size = lengthOf(block, "font-size");
   const colour = item.closest(".arranged") ? colourOf(getComputedStyle(item, "::marker").color)
     : undefined;
   if (!(list instanceof HTMLOListElement)) {

@@ -366,7 +366,10 @@ fn add_downloads(options: &Options, inputs: &Inputs, site: &mut Site) -> Result<
         let page = render_page_of_built_deck(options, inputs.clone(), site, selection)?;
         let name = format!("{stem}.{}", format.extension());
         let file = format.convert(&page)?;
-        site.files.insert(name.clone(), file.into());
+        if let Some(advice) = file.advice() {
+            print_warning(options, &format!("{name}: {advice}"));
+        }
+        site.files.insert(name.clone(), file.bytes.into());
         site.card.downloads.push((format.label(), name));
     }
     Ok(())

@@ -6,6 +6,7 @@ use crate::cli::fs::disk::io_failure;
 use crate::cli::fs::temporary::create_private_folder;
 use crate::cli::render::pixels::Pixels;
 use crate::cli::terminal::paths::ShownPath;
+use std::io::BufRead;
 #[cfg(unix)]
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
@@ -101,6 +102,28 @@ pub struct Browser {
     is_confined: bool,
 }
 
+/// A file that a browser has made from a page.
+pub struct Rendered {
+    pub bytes: Vec<u8>,
+    /// The pages of the slides that had to shrink until they are hard to read.
+    small_slides: Vec<String>,
+}
+
+impl Rendered {
+    /// Returns advice about the slides that are whole, but hard to read.
+    pub fn advice(&self) -> Option<String> {
+        let (subject, pronoun) = match self.small_slides.as_slice() {
+            [] => return None,
+            [page] => (format!("{page} has"), "it"),
+            pages => (format!("{} have", pages.join(", ")), "each"),
+        };
+        Some(format!(
+            "to fit on a sheet, {subject} text of less than 8 pt; split {pronoun} into several \
+             slides"
+        ))
+    }
+}
+
 /// A kind of file that browsers make from a page.
 struct OutputFormat {
     /// The flag that requests it, and the name of the file.
@@ -159,7 +182,8 @@ impl Browser {
         extra_flags: &[&str],
     ) -> Result<Vec<u8>, Failure> {
         let window = format!("--window-size={},{}", size.width, size.height);
-        self.render_page_with_fallback(&PNG, &[&[window.as_str()], extra_flags].concat(), page)
+        let flags = [&[window.as_str()], extra_flags].concat();
+        Ok(self.render_page_with_fallback(&PNG, &flags, page)?.bytes)
     }
 
     /// Draws elements of this size, and returns each of them; `None` where the browser has drawn
@@ -196,13 +220,13 @@ impl Browser {
     }
 
     /// Prints a page to a PDF file, with its headings as bookmarks.
-    pub fn print_to_pdf(&mut self, page: &str) -> Result<Vec<u8>, Failure> {
+    pub fn print_to_pdf(&mut self, page: &str) -> Result<Rendered, Failure> {
         let extra_flags = ["--no-pdf-header-footer", "--generate-pdf-document-outline"];
         self.render_page_with_fallback(&PDF, &extra_flags, page)
     }
 
     /// Returns the HTML of a page once it has loaded and its scripts have run.
-    pub fn dump_document(&mut self, page: &str) -> Result<Vec<u8>, Failure> {
+    pub fn dump_document(&mut self, page: &str) -> Result<Rendered, Failure> {
         self.render_page_with_fallback(&DOM, &["--window-size=1280,920"], page)
     }
 
@@ -213,7 +237,7 @@ impl Browser {
         output_format: &OutputFormat,
         extra_flags: &[&str],
         page: &str,
-    ) -> Result<Vec<u8>, Failure> {
+    ) -> Result<Rendered, Failure> {
         loop {
             if let Some(file) = self.render_page_once(output_format, extra_flags, page)? {
                 return Ok(file);
@@ -261,7 +285,7 @@ impl Browser {
         output_format: &OutputFormat,
         extra_flags: &[&str],
         page: &str,
-    ) -> Result<Option<Vec<u8>>, Failure> {
+    ) -> Result<Option<Rendered>, Failure> {
         let folder = std::path::absolute(self.folder.path())
             .map_err(|error| io_failure("find", self.folder.path(), &error))?;
 
@@ -287,22 +311,28 @@ impl Browser {
             .args(extra_flags)
             .args((self.is_confined || is_owned_by_root(&folder)).then_some("--no-sandbox"))
             .arg(format!("--user-data-dir={}", profile.shown()));
-        let (flag, _) = output_format.flag_and_file;
-        if flag == DOM.flag_and_file.0 {
-            let file = fs::File::create(&output);
-            let file = file.map_err(|error| io_failure("write", &output, &error))?;
-            command.arg(flag).stdout(file);
-        } else {
-            let flag = format!("{flag}={}", output.shown());
-            command.arg(flag).stdout(Stdio::null());
+        // The script of a page reports through its document, whatever else is made from it.
+        let document = run_folder.path().join(DOM.flag_and_file.1);
+        let stdout = fs::File::create(&document);
+        command.stdout(stdout.map_err(|error| io_failure("write", &document, &error))?);
+        command.arg(DOM.flag_and_file.0);
+        if output != document {
+            let (flag, _) = output_format.flag_and_file;
+            command.arg(format!("{flag}={}", output.shown()));
         }
         command.arg(format!("{url}#{hash}"));
+
         // The file may exist before it is fully written. Only its last bytes show that it is done.
-        self.run_until_file_appears(&mut command, &profile, || {
+        let bytes = self.run_until_file_appears(&mut command, &profile, || {
             let file = fs::read(&output).ok()?;
             let is_complete = file.trim_ascii_end().ends_with(output_format.trailer);
             is_complete.then_some(file)
-        })
+        })?;
+        let small_slides = read_small_slides(&document).unwrap_or_default();
+        Ok(bytes.map(|bytes| Rendered {
+            bytes,
+            small_slides,
+        }))
     }
 
     /// Runs a command until `file` returns the output, and then ends it. Returns `None` if there
@@ -371,6 +401,16 @@ impl Drop for Browser {
             std::thread::sleep(POLL_INTERVAL);
         }
     }
+}
+
+/// Reads the list that `web/paper/whole.js` leaves on the root of a document.
+fn read_small_slides(document: &Path) -> Option<Vec<String>> {
+    let lines = io::BufReader::new(fs::File::open(document).ok()?).lines();
+    let mut lines = lines.map_while(Result::ok);
+    let line = lines.find(|line| line.contains("<html"))?;
+    let (root, _) = line.split_once("<html")?.1.split_once('>')?;
+    let (pages, _) = root.split_once(" data-too-small=\"")?.1.split_once('"')?;
+    Some(pages.split(' ').map(String::from).collect())
 }
 
 /// Returns whether a running browser has locked its profile.

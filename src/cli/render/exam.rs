@@ -67,7 +67,7 @@ pub fn print_exam(
     let [sheets, key] = pages.ok_or(Failure::Content)?;
 
     // Both are printed before either is written, so that a key never belongs to other sheets.
-    let documents = [print_page(&sheets, "")?, print_page(&key, "")?];
+    let documents = [print_page(&sheets, "")?.bytes, print_page(&key, "")?.bytes];
     for (path, document) in paths.iter().zip(documents) {
         disk::write_atomically(path, &document)?;
         let summary = format!("{}, {} kB\n", path.shown(), document.len() / 1000);

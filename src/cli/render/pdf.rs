@@ -10,10 +10,10 @@ use crate::cli::failure::Failure;
 use crate::cli::fs::disk;
 use crate::cli::fs::files;
 use crate::cli::images::warn_if_too_large;
-use crate::cli::render::browser::Browser;
+use crate::cli::render::browser::{Browser, Rendered};
 use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
 use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::print_unless_quiet;
+use crate::cli::terminal::print::{print_unless_quiet, print_warning};
 use generator::archive;
 use generator::page::documents::links;
 use generator::site::{BuildOptions, DeckReader, Site};
@@ -54,7 +54,11 @@ pub fn print_deck_to_pdf(
     });
     check_safe_to_overwrite(&file, "a document", has_valid_checksum_trailer)?;
 
-    let document = print_site(&site, layout)?;
+    let printed = print_site(&site, layout)?;
+    if let Some(advice) = printed.advice() {
+        print_warning(options, &advice);
+    }
+    let document = printed.bytes;
     disk::write_atomically(&file, &document)?;
     warn_if_too_large(options, &site, &file, &document);
     report_omitted_notes(options, site.omits_notes(), PRINT_NOTES_HINT)?;
@@ -70,14 +74,14 @@ pub fn print_deck_to_pdf(
 }
 
 /// Returns a site as a PDF document.
-fn print_site(site: &Site, layout: &str) -> Result<Vec<u8>, Failure> {
+fn print_site(site: &Site, layout: &str) -> Result<Rendered, Failure> {
     let page = site.files[PRINT_PAGE].standalone_text();
     let page = links::make_links_absolute_or_disable(&page, &site.address);
     print_page(&page, layout)
 }
 
 /// Returns a page as a PDF document. `layout` is the fragment of its address.
-pub fn print_page(page: &str, layout: &str) -> Result<Vec<u8>, Failure> {
+pub fn print_page(page: &str, layout: &str) -> Result<Rendered, Failure> {
     let mut browser = Browser::find_installed()?;
     // Without a window, browsers know no printer, and use Letter everywhere.
     let page = page.replacen(
@@ -86,8 +90,9 @@ pub fn print_page(page: &str, layout: &str) -> Result<Vec<u8>, Failure> {
         1,
     );
     browser.write_temporary_page(PRINT_PAGE, prepare_headings_for_bookmarks(&page).as_bytes())?;
-    let document = browser.print_to_pdf(&format!("{PRINT_PAGE}#{layout}"))?;
-    Ok(append_checksum_trailer(&document))
+    let mut document = browser.print_to_pdf(&format!("{PRINT_PAGE}#{layout}"))?;
+    document.bytes = append_checksum_trailer(&document.bytes);
+    Ok(document)
 }
 
 /// Chromium makes a bookmark from the characters that it draws for a heading, and draws no space

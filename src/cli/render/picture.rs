@@ -141,7 +141,7 @@ fn rasterize(drawings: &[String]) -> Result<Vec<Vec<u8>>, Failure> {
     browser.write_temporary_page("stills.html", page.as_bytes())?;
     let document = browser.dump_document("stills.html")?;
 
-    let document = String::from_utf8_lossy(&document);
+    let document = String::from_utf8_lossy(&document.bytes);
     let urls = document.split("data:image/png;base64,").skip(1);
     let files = urls.filter_map(|url| BASE64_STANDARD.decode(url.split(' ').next()?).ok());
     let files: Vec<Vec<u8>> = files.collect();

@@ -9,11 +9,11 @@ use crate::cli::export_file::default_file;
 use crate::cli::failure::Failure;
 use crate::cli::fs::{disk, files};
 use crate::cli::images::warn_if_too_large;
-use crate::cli::render::browser::Browser;
+use crate::cli::render::browser::{Browser, Rendered};
 use crate::cli::render::pdf::{missing_translation_error, prepare_headings_for_bookmarks};
 use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
 use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
+use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet, print_warning};
 use diagnostic::{Diagnostics, Severity};
 use generator::archive;
 use generator::site::screen::{Selection, render_screen_page};
@@ -52,26 +52,29 @@ impl ScreenFormat {
     }
 
     /// Makes a file from the page of a deck.
-    pub fn convert(self, page: &str) -> Result<Vec<u8>, Failure> {
+    pub fn convert(self, page: &str) -> Result<Rendered, Failure> {
         let mut browser = Browser::find_installed()?;
         if self == ScreenFormat::Pdf {
             browser.write_temporary_page(PAGE, prepare_headings_for_bookmarks(page).as_bytes())?;
             let mut document = browser.print_to_pdf(PAGE)?;
-            reset_pdf_dates(&mut document);
-            renumber_pdf_nodes(&mut document);
-            return Ok(append_checksum_trailer(&document));
+            reset_pdf_dates(&mut document.bytes);
+            renumber_pdf_nodes(&mut document.bytes);
+            document.bytes = append_checksum_trailer(&document.bytes);
+            return Ok(document);
         }
 
         browser.write_temporary_page(PAGE, page.as_bytes())?;
-        let measured = browser.dump_document(&format!("{PAGE}#pptx"))?;
-        let presentation = parse_measured_slides(&measured).map_err(|reason| {
+        let mut document = browser.dump_document(&format!("{PAGE}#pptx"))?;
+        let presentation = parse_measured_slides(&document.bytes).map_err(|reason| {
             Failure::System(format!(
                 "the browser failed to measure the slides: {reason}; update the browser, or \
                  export a PDF with `synod pdf --print screen`"
             ))
         })?;
-        pptx::package::write(&presentation)
-            .map_err(|error| Failure::System(format!("cannot create the PowerPoint file: {error}")))
+        document.bytes = pptx::package::write(&presentation).map_err(|error| {
+            Failure::System(format!("cannot create the PowerPoint file: {error}"))
+        })?;
+        Ok(document)
     }
 }
 
@@ -108,7 +111,11 @@ pub fn export_for_screen(
     };
     check_safe_to_overwrite(&file, "an unmodified document", is_ours)?;
 
-    let bytes = format.convert(&page)?;
+    let converted = format.convert(&page)?;
+    if let Some(advice) = converted.advice() {
+        print_warning(options, &advice);
+    }
+    let bytes = converted.bytes;
     disk::write_atomically(&file, &bytes)?;
     warn_if_too_large(options, &site, &file, &bytes);
     let hint = match format {

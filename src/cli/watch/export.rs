@@ -35,9 +35,9 @@ fn create_file(inputs: &Inputs, format: &str, warnings: &mut Vec<String>) -> Exp
         "zip" => export_slides(inputs.clone(), ExportFormat::Zip),
         "single" => export_slides(inputs.clone(), ExportFormat::Single),
         "copy" => export_copy(inputs, warnings),
-        "pdf" => export_for_screen(inputs, ScreenFormat::Pdf, false),
-        "pptx" => export_for_screen(inputs, ScreenFormat::PowerPoint, false),
-        "pptx notes" => export_for_screen(inputs, ScreenFormat::PowerPoint, true),
+        "pdf" => export_for_screen(inputs, ScreenFormat::Pdf, false, warnings),
+        "pptx" => export_for_screen(inputs, ScreenFormat::PowerPoint, false, warnings),
+        "pptx notes" => export_for_screen(inputs, ScreenFormat::PowerPoint, true, warnings),
         _ => {
             let (n_sheets, seed) = parse_exam(format).ok_or("unknown export format")?;
             let seed = seed.map_or_else(draw_seed, Ok);
@@ -100,14 +100,19 @@ fn export_exam(inputs: &Inputs, exam: Exam<'_>, warnings: &mut Vec<String>) -> E
     let mut files = archive::Files::new();
     for (name, page) in ["sheets.pdf", "answers.pdf"].into_iter().zip(pages) {
         let file = print_page(&page, "");
-        files.insert(name.to_string(), file.map_err(Failure::into_message)?);
+        files.insert(name.to_string(), file.map_err(Failure::into_message)?.bytes);
     }
     let bytes = archive::pack(&stem, &files).map_err(|error| error.to_string())?;
     Ok((format!("{stem}.zip"), bytes))
 }
 
 /// Exports one slide per sentence, with the speaker notes if `notes`.
-fn export_for_screen(inputs: &Inputs, format: ScreenFormat, notes: bool) -> Exported {
+fn export_for_screen(
+    inputs: &Inputs,
+    format: ScreenFormat,
+    notes: bool,
+    warnings: &mut Vec<String>,
+) -> Exported {
     let (site, suffix) = build_for_export(inputs.clone(), false)?;
     let stem = archive::folder_name_for_title(&site.title);
     let kind = if notes { "-with-notes" } else { "" };
@@ -123,6 +128,7 @@ fn export_for_screen(inputs: &Inputs, format: ScreenFormat, notes: bool) -> Expo
         let reason = diagnostics.last().map_or("", |error| &error.message);
         format!("Fix templates/screen.html first: {reason}")
     })?;
-    let file = format.convert(&page);
-    Ok((name, file.map_err(Failure::into_message)?))
+    let file = format.convert(&page).map_err(Failure::into_message)?;
+    warnings.extend(file.advice());
+    Ok((name, file.bytes))
 }

@@ -1,6 +1,7 @@
 //! Tests the files that Synod renders with a browser on the author's machine: PNG and GIF pictures,
 //! link previews and PDF files. Also tests lists that appear one point at a time.
 
+use crate::studio::host::Host;
 use serde_json::json;
 use std::fs::{self, File};
 use std::io::BufReader;
@@ -120,6 +121,27 @@ pub async fn pdf_has_the_chosen_pages_and_bookmarks(_: &mut Browser) {
     );
     let bytes = fs::read(file).expect("it was written");
     assert!(String::from_utf8_lossy(&bytes).contains(&format!("/Title ({title} for ever)")));
+}
+
+pub async fn handout_has_its_images_on_a_host_that_adds_a_slash(browser: &mut Browser) {
+    let deck = create_photo_deck([encode_photo([640, 480], true, 90)]);
+    assert!(run_synod(deck.path(), &["build"]).status.success());
+    let dist = deck.path().join("dist");
+    let images = fs::read_dir(dist.join("images")).expect("it is there");
+    let images = images
+        .flatten()
+        .map(|it| format!("images/{}", it.file_name().display()));
+    let files = images.chain(["print.html".into()]).map(|name| {
+        let bytes = fs::read(dist.join(&name)).expect("it is a file");
+        (format!("/talk/{name}"), bytes)
+    });
+    let host = Host::start(files.collect());
+    host.website().canonical_path = Some(|path| path.replace(".html", "/"));
+    browser.open(&host.url("/talk/print.html")).await;
+    assert_eq!(browser.eval("document.images[0].naturalWidth").await, 640);
+    // Before the script runs, the browser asks for images ahead of time.
+    let errors = browser.take_errors().await;
+    assert!(errors.iter().all(|it| it.contains("404")), "{errors:?}");
 }
 
 /// The pages with all slides find their images on the disk, and the single file needs none.

@@ -36,7 +36,7 @@ pub async fn every_public_word_is_exported_and_no_private_one(_: &mut Browser) {
     assert!(losses.is_empty(), "{}", losses.join("\n\n"));
 }
 
-fn read_pdf(file: &Path) -> String {
+pub(super) fn read_pdf(file: &Path) -> String {
     let output = Command::new("pdftotext")
         .arg("-raw")
         .arg(file)

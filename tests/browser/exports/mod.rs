@@ -5,12 +5,14 @@ pub mod files;
 mod handouts;
 mod mixed_content;
 pub mod powerpoint;
+mod whole;
 
 in_engine! { chromium, CHROMIUM:
     animated_svg::svg_plays_every_sentence,
     animated_svg::reduced_motion_shows_all_sentences,
     files::points_appear_one_by_one,
     files::large_images_show_from_disk,
+    files::handout_has_its_images_on_a_host_that_adds_a_slash,
     files::images_are_large_on_the_page_to_read,
     files::images_fit_the_handout_on_a_phone,
     files::text_beside_a_wide_image_keeps_its_size,
@@ -20,6 +22,7 @@ in_engine! { chromium, CHROMIUM:
     files::link_preview_shows_the_whole_slide,
     handouts::several_slides_on_a_sheet_show_how_their_stories_end,
     mixed_content::every_public_word_is_exported_and_no_private_one,
+    whole::long_and_wide_slides_are_whole_in_every_export,
     powerpoint::texts_stay_text,
     powerpoint::turned_png_is_exported_upright,
     powerpoint::text_below_an_image_is_not_behind_it,

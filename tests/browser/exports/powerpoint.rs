@@ -39,7 +39,7 @@ if a < b {
 ";
 
 /// Creates a project whose deck has these files.
-fn create_project(files: &[(&str, &str)]) -> TempDir {
+pub(super) fn create_project(files: &[(&str, &str)]) -> TempDir {
     let project = TempDir::new().expect("a folder can be made");
     for (name, text) in files {
         let path = project.path().join("content").join(name);
@@ -57,7 +57,7 @@ fn create_project_with_texts() -> TempDir {
     ])
 }
 
-fn try_synod(project: &TempDir, arguments: &str) -> Output {
+pub(super) fn try_synod(project: &TempDir, arguments: &str) -> Output {
     let mut command = Command::new(synod_binary());
     let command = command.args(arguments.split(' ')).current_dir(project);
     command.output().expect("synod starts")
@@ -70,7 +70,7 @@ fn run_synod(project: &TempDir, arguments: &str) {
 }
 
 /// Returns the parts of a PowerPoint file, and checks that all its references lead somewhere.
-fn read_parts(file: &Path) -> BTreeMap<String, String> {
+pub(super) fn read_parts(file: &Path) -> BTreeMap<String, String> {
     let file = File::open(file).expect("it was written");
     let mut archive = zip::ZipArchive::new(file).expect("it is an archive");
     let mut parts = BTreeMap::new();
@@ -113,7 +113,7 @@ fn number_in_body(slide: &str, attribute: &str) -> i64 {
     first_number(shape, attribute)
 }
 
-fn first_number(xml: &str, attribute: &str) -> i64 {
+pub(super) fn first_number(xml: &str, attribute: &str) -> i64 {
     let (_, rest) = (xml.split_once(&format!(" {attribute}=\""))).expect("it has one");
     let number = rest.split('"').next().and_then(|it| it.parse().ok());
     number.expect("it is a number")

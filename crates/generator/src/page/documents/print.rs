@@ -52,7 +52,12 @@ impl PageRenderer<'_> {
         let style = self.print_css(&self.scenes)
             + &SharedImages::extract_repeated(list_sheet_html(&mut sheets));
         let context = PrintPage {
-            head: self.build_page_head(title, self.templates.styles.finish(&style), "".into()),
+            head: self.build_page_head(
+                title,
+                self.templates.styles.finish(&style),
+                // The address has to be right before the first image is asked for.
+                self.templates.scripts.get("address"),
+            ),
             sheets,
             algorithms: self.render_offered_algorithms(),
             has_notes,

@@ -33,8 +33,8 @@ macro_rules! embed_bundles {
 /// The scripts that a deck can override, as `templates/bundles/NAME.js`. No deck may replace those
 /// of the editor and the studio.
 static SCRIPTS: &[(&str, &str)] = embed_bundles![
-    "exercise", "first", "paper", "player", "present", "progress", "read", "reader", "search",
-    "text", "screen"
+    "address", "exercise", "first", "paper", "player", "present", "progress", "read", "reader",
+    "search", "text", "screen"
 ];
 
 macro_rules! embed_diagrams {

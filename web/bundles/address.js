@@ -1,0 +1,1 @@
+"use strict";(()=>{var t=document.querySelector("meta[name=synod-page]")?.getAttribute("content"),e=new URL(location.href),a=e.pathname.replace(/\/$/,""),r=!a||"index"===t&&!/\/index$|\.html?$/.test(a);e.pathname=r?`${a}/`:a,t&&self.origin.startsWith("http")&&e.href!==location.href&&history.replaceState(history.state,"",e)})();
