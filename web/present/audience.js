@@ -10,6 +10,7 @@ import { audienceOf } from "./agreement.js";
 import {
   hasKeys, hearSlide, keepSlide, showSlide, takeKeys, tellSlide, WINDOW,
 } from "../shared/framed.js";
+import { isModifier } from "../shared/keyboard.js";
 import { markFailure } from "../shared/loading.js";
 import { keepCurtain, keptCurtain, knownToken, newToken, stored } from "../shared/stored.js";
 import { DECK, isPage, nameFrame, onFailure, pageNamed, showStarted } from "./frame.js";
@@ -33,8 +34,8 @@ function listen(lift) {
   addEventListener("keydown", (event) => {
     const { key, code, shiftKey, ctrlKey, metaKey, altKey, repeat, target } = event;
     const element = /** @type {Partial<Element>} */ (target);
-    const isOwned = element.closest?.("button") && /^( |Enter|Tab|Shift)$/.test(key);
-    if (ctrlKey || metaKey || altKey || isOwned || lift()) return;
+    const isOwned = element.closest?.("button") && /^( |Enter|Tab)$/.test(key);
+    if (ctrlKey || metaKey || altKey || isModifier(event) || isOwned || lift()) return;
     markFailure(false);
     // A key that is held down would go on after it is released.
     if (!(repeat && hasKeys())) tellSlide({ key: { key, code, shiftKey } });

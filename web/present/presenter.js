@@ -10,7 +10,7 @@ import { word } from "../shared/words.js";
 import { BLANK, presenterOf } from "./agreement.js";
 import { hearSlide, keepSlide, showSlide, tellSlide, WINDOW } from "../shared/framed.js";
 import { isVisible, markFailure, stopLoading } from "../shared/loading.js";
-import { keyName, releaseFocus } from "../shared/keyboard.js";
+import { isModifier, keyName, releaseFocus } from "../shared/keyboard.js";
 import { knownToken, newToken, stored } from "../shared/stored.js";
 import { addressOf, DECK, load, nameFrame, onFailure, showStarted } from "./frame.js";
 import { relayInk } from "./ink.js";
@@ -135,7 +135,8 @@ function listen(does, press) {
   addEventListener("keydown", (event) => {
     const target = /** @type {HTMLElement} */ (event.target);
     const name = keyName(event);
-    if (event.ctrlKey || event.metaKey || event.altKey || isOwned(target, name)) return;
+    const { ctrlKey, metaKey, altKey } = event;
+    if (ctrlKey || metaKey || altKey || isModifier(event) || isOwned(target, name)) return;
     event.preventDefault();
     // From now on, digits are the number of a slide.
     if (target.matches("#minutes")) target.blur();
@@ -205,7 +206,11 @@ function drawAbsence({ isThere, isAlone }) {
   const notice = find(".desk .gone");
   if (notice.hidden === isThere()) return;
   notice.hidden = isThere();
-  notice.firstChild.textContent = `${isAlone() ? word("no_audience") : word("window_gone")} `;
+  // The windows recognize each other only through their storage.
+  const isBlocked = stored("synod-storage", 1) === null;
+  const reason = isAlone() ? word("no_audience") : word("window_gone");
+  notice.firstChild.textContent = `${isBlocked ? word("cookies_blocked") : reason} `;
+  find("button", notice).hidden = isBlocked;
   find("button", notice).textContent = isAlone() ? word("open_audience") : word("open_again");
 }
 

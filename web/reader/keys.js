@@ -1,6 +1,6 @@
 /** Handles key presses. */
 import { boxOf, find, findAll } from "../shared/make.js";
-import { keyName, press } from "../shared/keyboard.js";
+import { isModifier, keyName, press } from "../shared/keyboard.js";
 import { isLeaving, keep, takeKept } from "../shared/pressed.js";
 import { fill, word } from "../shared/words.js";
 import { actionOf, DO, DO_BY_KEY } from "./actions.js";
@@ -60,7 +60,7 @@ let typed = "";
 /** Performs the action of a key. @type {(event: KeyboardEvent) => void} */
 export function onKey(event) {
   // A control may have handled the key and disappeared since.
-  if (event.defaultPrevented) return;
+  if (event.defaultPrevented || isModifier(event)) return;
 
   if (isAbove && (event.ctrlKey || event.metaKey) && keyName(event) === "P") {
     // The browser would print the page below this one.

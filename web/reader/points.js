@@ -5,6 +5,7 @@
 import { changeAddress } from "../shared/address.js";
 import { find, findAll } from "../shared/make.js";
 import { markWay, WITHIN } from "./go.js";
+import { bringIntoView } from "./scroll.js";
 import { isStaying } from "./stay.js";
 import { HEAR, inTalk, isAbove, tellTalk } from "./talk.js";
 
@@ -12,13 +13,19 @@ import { HEAR, inTalk, isAbove, tellTalk } from "./talk.js";
 const stepOf = (element) => Number(element.closest("[data-step]")?.getAttribute("data-step"))
   || 0;
 
-/** Highlights the lines of code that belong to a step. @type {(code: any, step: number) => void} */
+/**
+ * Highlights the lines of code that belong to a step, and notes which keys highlight others.
+ * @type {(code: any, step: number) => void}
+ */
 function markLines(code, step) {
-  const { from, stages } = code.dataset;
-  const stage = `${Math.max(0, Math.min(step - from, stages - 1))}`;
+  const stage = step - code.dataset.from;
+  const last = code.dataset.stages - 1;
+  const shown = `${Math.max(0, Math.min(stage, last))}`;
   for (const line of findAll("[data-marked]", code)) {
-    line.classList.toggle("marked", line.dataset.marked.split(" ").includes(stage));
+    line.classList.toggle("marked", line.dataset.marked.split(" ").includes(shown));
   }
+  const isOn = stage >= 0 && stage <= last;
+  code.dataset.goes = isOn ? `${stage ? "prev" : ""} ${stage < last ? "next" : ""}` : "";
 }
 
 /** Scrolls a long diagram to its latest row, but not the page. @param {HTMLElement} diagram */
@@ -65,6 +72,7 @@ export function startPoints() {
     const next = blocks.find((block) => stepOf(block) === seen + 1)?.textContent?.trim();
     tellTalk({ do: "told", beat: seen, next: seen < count ? next || "…" : undefined });
   };
+  const follow = () => bringIntoView(findAll("[data-goes]:not([data-goes='']) .marked"));
   const keep = () => {
     const hash = seen ? `#beat=${seen}` : "";
     if (isAbove) tellTalk({ do: "moved", hash });
@@ -77,6 +85,7 @@ export function startPoints() {
     if (seen + by < 0 || seen + by > count) return false;
     seen += by;
     draw();
+    follow();
     keep();
     tellTalk({ run: `#beat=${seen}`, speed: 1 });
     return true;
@@ -84,8 +93,11 @@ export function startPoints() {
   /** @param {string} address */
   const open = (address) => {
     const [, beat = 0] = /#beat=(\d+)/.exec(address) || [];
+    const before = seen;
     seen = Math.min(Number(beat), count);
     draw();
+    // A slide opens at its headline.
+    if (seen !== before) follow();
   };
   Object.assign(WITHIN, { next: () => move(1), prev: () => move(-1) });
   HEAR.run = open;

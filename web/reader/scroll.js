@@ -2,10 +2,12 @@
  * Scrolls a slide in front of an audience, who can read only what the speaker's keys bring into
  * view. The windows of a talk differ in size, so they share positions as fractions.
  */
-import { boxOf, find } from "../shared/make.js";
+import { boxOf, find, findAll } from "../shared/make.js";
 
 /** A key scrolls by this part of a box, so that the last lines stay in view. */
 const STEP = 0.75;
+/** The part of the window that stays free around highlighted lines. */
+const MARGIN = 0.1;
 /** This many hidden pixels are only the space below a last line. */
 const SLACK = 3;
 /** How long a box may keep moving after the wheel or the finger, in milliseconds. */
@@ -56,11 +58,26 @@ function step(box, direction) {
 export function scrollDown() {
   // During a run, the picture follows its steps, and a caption has been read before.
   if (find(".under.running")) return false;
+  // The next step brings the lines that it highlights into view, and must not be passed.
+  const code = find("[data-goes~=next]");
+  const line = code && findAll(".marked", code).at(code.matches("[data-goes~=prev]") ? -1 : 0);
+  if (code && !line) return false;
   // Points that are not revealed yet take room, but only the next one has to be in view.
-  const ends = [find("main"), find("[data-points] .later")];
+  const ends = [line ?? find("main"), find("[data-points] .later")];
   const goesOn = ends.every((end) => !end || boxOf(end).bottom > innerHeight + SLACK);
   return goesOn && step(document.scrollingElement, 1);
 }
 
 /** Shows what has been scrolled away, and returns whether there was any. */
-export const scrollUp = () => !find(".under.running") && step(document.scrollingElement, -1);
+export const scrollUp = () =>
+  !find(".under.running, [data-goes~=prev]") && step(document.scrollingElement, -1);
+
+/** Scrolls the page until all lines are in view, or else the first. @param {Element[]} lines */
+export function bringIntoView(lines) {
+  if (!lines.length) return;
+  const [{ top }, { bottom }] = [boxOf(lines[0]), boxOf(lines[lines.length - 1])];
+  // The controls lie over the lower edge.
+  const margin = MARGIN * innerHeight;
+  if (top >= 0 && bottom <= innerHeight - margin) return;
+  scrollBy(0, top - Math.max(margin, (innerHeight - bottom + top) / 2));
+}

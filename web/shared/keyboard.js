@@ -22,6 +22,9 @@ export function keyName({ key, code = "", shiftKey }) {
   return key.length === 1 ? key.toUpperCase() : key;
 }
 
+/** Whether a key only changes the next one. French keyboards need Shift for digits. */
+export const isModifier = (/** @type {Key} */ { key }) => /^(Shift|CapsLock|AltGraph)$/.test(key);
+
 /** Lets this page handle a key that was pressed in another one. @param {Key} key */
 export function press(key) {
   const event = new KeyboardEvent("keydown", { ...key, bubbles: true, cancelable: true });

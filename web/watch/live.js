@@ -7,6 +7,7 @@
  */
 import { describeError } from "../shared/errors.js";
 import { listenToBuilds } from "../shared/listen.js";
+import { stored } from "../shared/stored.js";
 
 const { page = "", build, token = "", editable } = document.currentScript?.dataset ?? {};
 // A server in between may add folders to the address.
@@ -32,15 +33,15 @@ const reload = () => {
   const open = [...document.querySelectorAll("details[open][id]")].map(({ id }) => id);
   const focused = /** @type {HTMLElement | null} */ (document.activeElement);
   const focus = focused && selectorOf(focused);
-  sessionStorage.setItem(MARK, JSON.stringify({ open, focus, scroll: [scrollX, scrollY] }));
+  stored(MARK, JSON.stringify({ open, focus, scroll: [scrollX, scrollY] }));
   // On `pagehide`, the page stores its state in its address. This has to happen before the
   // reload.
   dispatchEvent(new Event("pagehide"));
   location.reload();
 };
 addEventListener("load", () => {
-  const kept = sessionStorage.getItem(MARK);
-  sessionStorage.removeItem(MARK);
+  const kept = stored(MARK);
+  stored(MARK, "");
   if (!kept) return;
   const { open, focus, scroll } = JSON.parse(kept);
   for (const id of open) document.getElementById(id)?.setAttribute("open", "");
@@ -135,7 +136,7 @@ const note = (warnings) => {
   const all = warnings.match(/^warning: .*/gm) ?? [];
   first.textContent = all.length > 1 ? `${all.length} warnings` : warnings.split("\n")[0];
   const close = button("Close", () => {
-    sessionStorage.setItem(CLOSED, warnings);
+    stored(CLOSED, warnings);
     box.remove();
   });
   box.append(first, written(warnings), close);
@@ -158,7 +159,7 @@ const show = ({ errors, scene, warnings }) => {
   overlay = null;
   if (isInside()) return;
   if (errors) overlay = alarm(errors, scene);
-  else if (warnings && sessionStorage.getItem(CLOSED) !== warnings) overlay = note(warnings);
+  else if (warnings && stored(CLOSED) !== warnings) overlay = note(warnings);
   hideFromAudience();
   if (overlay) document.body.append(overlay);
 };
@@ -179,22 +180,38 @@ const findSuccessor = (before, after) => {
 };
 
 /**
- * The page to which the slide in the address has moved. After a key has turned the slide, that is
- * no longer this page, which only holds the frame.
- * @type {(before: LiveStatus, after: LiveStatus) => string | undefined}
+ * The page to which a slide has moved, if it has.
+ * @type {(shown: string, before: LiveStatus, after: LiveStatus) => string | undefined}
  */
-const findMoved = (before, after) => {
-  const shown = decodeURI(location.pathname.slice(server.pathname.length)) || "index.html";
+const findMoved = (shown, before, after) => {
   const key = before.keys[before.slides.indexOf(shown)];
   const pages = after.slides.filter((name, index) =>
     after.keys[index] === key && folderOf(name) === folderOf(shown));
   return pages.includes(shown) ? undefined : pages[0];
 };
 
+/**
+ * Lets the window of a talk follow its slide, which it names as in `present.html#3.html`. It
+ * remembers the step of each slide by its page, too.
+ * @type {(before: LiveStatus, after: LiveStatus) => void}
+ */
+const followInTalk = (before, after) => {
+  const folder = folderOf(page);
+  const rename = (/** @type {string} */ name) =>
+    findMoved(folder + name, before, after)?.slice(folder.length) ?? name;
+  history.replaceState(history.state, "", location.hash.replace(/[\w-]+\.html/, rename));
+  const key = `synod-shown ${location.pathname}`;
+  const runs = Object.entries(JSON.parse(stored(key) || "{}"));
+  stored(key, JSON.stringify(Object.fromEntries(runs.map(([name, run]) => [rename(name), run]))));
+};
+
 /** @param {LiveStatus} deck */
 const take = (deck) => {
   const before = last?.slides ?? [];
-  const moved = last && findMoved(last, deck);
+  // After a key has turned the slide, that is no longer this page, which only holds the frame.
+  const shown = decodeURI(location.pathname.slice(server.pathname.length)) || "index.html";
+  const moved = last && findMoved(shown, last, deck);
+  if (last && document.documentElement.dataset.window === "audience") followInTalk(last, deck);
   last = deck;
   const isNew = (/** @type {string} */ name) => !known?.includes(name) && !name.includes("/");
   const added = known && Object.keys(deck.pages).find(isNew);

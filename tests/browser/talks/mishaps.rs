@@ -244,6 +244,83 @@ pub async fn warnings_stay_off_the_projector(browser: &mut Browser) {
     browser.wait_for(&format!("!{is_hidden}")).await;
 }
 
+/// A French keyboard needs Shift for the full stop and for digits.
+pub async fn shift_alone_is_no_key(browser: &mut Browser) {
+    let host = serve(&build_deck(browser, "shift"));
+    let shift = "document.body.dispatchEvent(
+        new KeyboardEvent('keydown', { key: 'Shift', shiftKey: true, bubbles: true }))";
+    let curtain = "document.documentElement.dataset.curtain";
+    for page in ["/index.html", "/present.html"] {
+        browser.open(&host.url(page)).await;
+        wait_for_slide(browser, 1).await;
+        browser.press_keys(".").await;
+        browser.wait_for(&format!("!!{curtain}")).await;
+        browser.eval(shift).await;
+        assert_eq!(browser.eval(curtain).await, "black", "{page}");
+        browser.press_keys(".").await;
+        browser.wait_for(&format!("!{curtain}")).await;
+    }
+}
+
+pub async fn presenter_view_says_that_cookies_are_blocked(browser: &mut Browser) {
+    let host = serve(&build_deck(browser, "cookies"));
+    browser.open(&host.url("/present.html#presenter")).await;
+    let block = "void (Storage.prototype.setItem = () => { throw new Error('blocked'); },
+        document.querySelector('.gone').hidden = true)";
+    browser.eval(block).await;
+    let notice = "document.querySelector('.gone').innerText";
+    browser
+        .wait_for(&format!("{notice}.includes('blocks cookies')"))
+        .await;
+}
+
+pub async fn both_windows_stay_on_a_slide_that_moves(browser: &mut Browser) {
+    let watched = WatchProcess::from_files(&[
+        ("deck.toml", "title = \"A deck\"\n"),
+        ("slides.tsv", SLIDES),
+    ]);
+    browser.open(&watched.page_url("present.html#5.html")).await;
+    wait_for_slide(browser, 5).await;
+    let audience = browser.client.window().await.expect("there is a window");
+    let presenter = open_presenter(browser).await;
+    browser.press_keys(&Key::Right).await;
+    let is_revealed = format!("{SLIDE}.querySelector('main').dataset.beat === '1'");
+    browser.wait_for(&is_revealed).await;
+
+    watched.save_file(
+        "slides.tsv",
+        &SLIDES.replace("Slide 3", "New\t\t\tText.\nSlide 3"),
+    );
+    for window in [audience, presenter] {
+        switch_to(browser, &window).await;
+        wait_for_slide(browser, 6).await;
+        browser.wait_for(&is_revealed).await;
+    }
+}
+
+/// Each key takes a step, although most of the listing is out of view.
+pub async fn highlighted_lines_come_into_view(browser: &mut Browser) {
+    let code = "a line\n".repeat(70);
+    let slides = format!("title\tsubtitle\nA\tB\nCode\t\"```text {{2|68|3}}\n{code}```\"\n");
+    let host = serve(&build_test_deck("mishap-highlights", &slides, ""));
+    browser.open(&host.url("/present.html#2.html")).await;
+    wait_for_slide(browser, 2).await;
+    for (key, step) in [
+        (Key::Right, 1),
+        (Key::Right, 2),
+        (Key::Left, 1),
+        (Key::Left, 0),
+    ] {
+        browser.press_keys(&key).await;
+        let is_seen = format!(
+            "((slide, {{ top, bottom }} = slide.querySelector('.marked').getBoundingClientRect()) =>
+             slide.querySelector('main').dataset.beat === '{step}' &&
+             top >= 0 && bottom <= slide.defaultView.innerHeight)({SLIDE})"
+        );
+        browser.wait_for(&is_seen).await;
+    }
+}
+
 pub async fn slide_reached_by_key_offers_its_link(browser: &mut Browser) {
     let host = serve(browser.bank_deck_dir());
     browser.open(&host.url("/4.html")).await;
