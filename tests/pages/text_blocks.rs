@@ -180,6 +180,79 @@ fn an_untitled_slide_keeps_its_heading_for_templates() {
 }
 
 #[test]
+fn the_title_of_an_image_is_shown_wherever_that_stands() {
+    for text in [
+        "- a\n![b](a.svg \"By Ada\")",
+        "- ![b](a.svg \"By Ada\")",
+        "![bg: b](a.svg \"By Ada\")",
+    ] {
+        let (site, messages) = try_build(&make_deck("T", text, false));
+        let page = page_html(&site.expect(&messages), "2.html");
+        assert!(page.contains("<small>By Ada</small>"), "{text}");
+    }
+}
+
+#[test]
+fn what_would_be_misread_is_refused() {
+    let nest = |start: &str, end: &str, n| format!("{}a{}", start.repeat(n), end.repeat(n));
+    let steps = |n: usize| format!("```go {{{}1}}\na\n```", "1|".repeat(n - 1));
+    let diagram = |text: &str| format!("```mermaid\n{text}\n```");
+    let activations = |n| diagram(&format!("sequenceDiagram{}", "\nA->>+B: a".repeat(n)));
+    let table = |rest: &str| format!("<table><tr>{}{rest}</table>", "<td>a".repeat(32));
+    let list = |n| nest("<ul><li>a", "</ul>", n);
+
+    for (text, expected) in [
+        (nest("<span id=a>", "</span>", 65), "more than 64 HTML"),
+        (nest("<div id=a>", "", 200), "more than 64 HTML"),
+        (list(20), "nested"),
+        (table("<td colspan=2>b<td>c"), "first 32 columns"),
+        (
+            table("<td rowspan=2>b<tr><td colspan=32>c<td>d"),
+            "first 32",
+        ),
+        (steps(51), "more than 50 steps"),
+        (activations(9), "more than 8 activations"),
+        (diagram("sequenceDiagram\nA->>B done"), "not a statement"),
+        (diagram("sequenceDigram\nA->>B: done"), "begin the diagram"),
+        (diagram("A->>B: done"), "begin the diagram"),
+    ] {
+        let (site, messages) = try_build(&make_deck("T", &text, false));
+        assert!(
+            site.is_none() && messages.contains(expected),
+            "{text}: {messages}"
+        );
+    }
+
+    let deepest = nest("<span id=a>", "</span>", 63).replace(">a<", ">10<sup>3</sup>0<");
+    for (text, expected) in [
+        (deepest, "10<sup>3</sup>0"),
+        (
+            "<table><tr><td colspan=100>a<tr><td>b<td>c</table>".into(),
+            "<td>c",
+        ),
+        (steps(50), "data-marked"),
+        (activations(8), "class=\"mermaid"),
+        (diagram("flowchart LR\na --> b"), "flowchart LR"),
+    ] {
+        let (site, messages) = try_build(&make_deck("T", &text, false));
+        let page = page_html(&site.expect(&messages), "2.html");
+        assert!(page.contains(expected), "{text}");
+    }
+}
+
+#[test]
+fn columns_that_would_leave_the_slides_without_texts_or_titles_are_refused() {
+    for (header, expected) in [
+        ("Title\tExplanation", "would have no text"),
+        ("Folientitel\tText", "would have no titles"),
+    ] {
+        let table = format!("{header}\nQuorums\tAny two overlap\n");
+        let (site, messages) = try_build(&make_inputs(table.as_bytes(), ""));
+        assert!(site.is_none() && messages.contains(expected), "{messages}");
+    }
+}
+
+#[test]
 fn mistakes_in_blocks_have_a_remedy() {
     for (text, expected) in [
         ("$\\clock$", "to `macros` in deck.toml"),

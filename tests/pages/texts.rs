@@ -342,12 +342,6 @@ fn more_of_the_cover_introduces_the_page_to_read() {
 fn what_a_slide_cannot_show_is_a_warning() {
     let (_, messages) = try_build(&deck_with_image(&[".center[Hi]"], ""));
     assert!(messages.contains("treat this as a style"), "{messages}");
-
-    let (_, messages) = try_build(&deck_with_image(&["- ![a](ledger.svg \"Below\")"], ""));
-    assert!(
-        messages.contains("not shown below this image"),
-        "{messages}"
-    );
 }
 
 #[test]

@@ -8,7 +8,7 @@ use synod::simulation::rng::SeededRng;
 const TYPED: &str = include_str!("typed-signs.txt");
 
 /// Real markup, with the HTML and the words that it gives.
-const MARKUP: [(&str, &str, &str); 23] = [
+const MARKUP: [(&str, &str, &str); 27] = [
     ("*so*", "<em>so</em>", "so"),
     ("_so_", "<em>so</em>", "so"),
     ("__two words__", "<strong>two words</strong>", "two words"),
@@ -25,6 +25,10 @@ const MARKUP: [(&str, &str, &str); 23] = [
         "<em>state machine</em>s",
         "state machines",
     ),
+    ("3*f*+1", "3<em>f</em>+1", "3f+1"),
+    ("1/*n*", "1/<em>n</em>", "1/n"),
+    ("O(2*n*)", "O(2<em>n</em>)", "O(2n)"),
+    ("__Safety__", "<strong>Safety</strong>", "Safety"),
     ("*n*/2", "<em>n</em>/2", "n/2"),
     ("**a**/**b**/**c**", "/<strong>b</strong>/", "a/b/c"),
     ("(**-5**)", "(<strong>-5</strong>)", "(-5)"),
@@ -62,6 +66,7 @@ fn real_markup_works_in_every_script() {
         ("• a<br>+ 5 more", "<li>a"),
         ("*So* it is<br>* a", "<li>a"),
         ("> 1. a", "<ol>"),
+        ("##\u{a0}Phase one<br>a", ">Phase one</h2>"),
         ("> Ask<br>> 3 servers", "<blockquote>"),
         ("See [it].<br><br>[It]: https://example.org", "\">it</a>."),
         ("if a:<br>  b = 1<br>  c", "1<br>\n&nbsp;&nbsp;c"),

@@ -28,7 +28,7 @@ mod text;
 
 pub use diagram::ParseError;
 pub use html::to_html;
-pub use parse::parse;
+pub use parse::{is_sequence_diagram, parse};
 pub use text::Measure;
 
 #[cfg(test)]

@@ -4,8 +4,8 @@ use crate::diagram::{
     Diagram, Group, Message, NotePlace, ParseError, Participant, Row, RowKind, Tip,
 };
 use crate::statements::{
-    BLOCK_KEYWORDS, MessageParts, find_setting, split_keyword, split_message, split_statements,
-    strip_comment, strip_comment_after_name,
+    BLOCK_KEYWORDS, MessageParts, Statement, find_setting, split_keyword, split_message,
+    split_statements, strip_comment, strip_comment_after_name,
 };
 use crate::text::{decode_label, find_markup};
 
@@ -38,14 +38,13 @@ pub fn parse(source: &str) -> Result<Diagram, Vec<ParseError>> {
     }
 
     let mut statements = split_statements(source);
-    let header = statements.iter().position(|statement| {
-        !statement.text.starts_with("title ") && statement.text != "autonumber"
-    });
-    let header = header.map(|index| statements.remove(index));
+    let header = take_header(&mut statements);
     parser.line = header.as_ref().map_or(0, |header| header.line);
     let kind = header.map_or(String::new(), |header| header.text.to_lowercase());
     if strip_comment(&kind) != "sequencediagram" {
-        let help = if kind.starts_with("flowchart") || kind.starts_with("graph") {
+        let help = if is_sequence_diagram(source) {
+            "begin the diagram with a line that has only the word `sequenceDiagram`"
+        } else if kind.starts_with("flowchart") || kind.starts_with("graph") {
             "draw it as a still picture: write `system` in the slide's `scene` cell, \
              and this in scenes.toml:\n\
              [scene.system]\n\
@@ -85,6 +84,25 @@ pub fn parse(source: &str) -> Result<Diagram, Vec<ParseError>> {
     } else {
         Err(errors)
     }
+}
+
+/// Whether a source is meant as a sequence diagram, even if its header is mistyped or missing.
+pub fn is_sequence_diagram(source: &str) -> bool {
+    let start = &source[..source.floor_char_boundary(BYTES_MAX)];
+    take_header(&mut split_statements(start)).is_some_and(|header| {
+        let (keyword, _) = split_keyword(&header.text);
+        keyword.starts_with("seq")
+            || ["participant", "actor"].contains(&keyword.as_str())
+            || header.text.contains("->>")
+    })
+}
+
+/// Takes out the statement that should name the kind of diagram. Settings may come before it.
+fn take_header(statements: &mut Vec<Statement>) -> Option<Statement> {
+    let index = statements.iter().position(|statement| {
+        !statement.text.starts_with("title ") && statement.text != "autonumber"
+    })?;
+    Some(statements.remove(index))
 }
 
 const MESSAGE_HELP: &str = "write a message as `A->>B: text`, and a note as `Note over A: text`";

@@ -4,7 +4,7 @@ use crate::caption::context::CaptionRoles;
 use crate::caption::formulas;
 use crate::caption::input::Input;
 use crate::code::highlight::highlight_protocol_line;
-use crate::code::{self, CodeBlock, pseudocode};
+use crate::code::{self, CodeBlock, STAGES_MAX, pseudocode};
 use crate::markdown::filler::strip_filler_chars;
 use diagnostic::Source;
 use pulldown_cmark::CodeBlockKind;
@@ -32,6 +32,13 @@ pub(crate) fn render_code_block(
         let help = "write the line numbers after the language, with `|` between steps: `{1|2-4,7}`";
         input.report_warning(range.clone(), message, help);
     }
+    let mut stages = stages.unwrap_or_default();
+    if stages.len() > STAGES_MAX {
+        let message = format!("this code has more than {STAGES_MAX} steps of highlighted lines");
+        let help = "join some steps, or split the code across slides";
+        input.report_error(range.clone(), message, help);
+        stages.clear();
+    }
     if DIAGRAM_LANGUAGES.contains(&language.as_str()) {
         let message =
             format!("`{language}` diagrams are not rendered, so readers see this as code");
@@ -49,7 +56,6 @@ pub(crate) fn render_code_block(
     } else {
         code::colour_lines(code, &language)
     };
-    let stages = stages.unwrap_or_default();
     let has_marks = code::mark_lines(&mut lines, &stages);
     CodeBlock {
         source,

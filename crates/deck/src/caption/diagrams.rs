@@ -1,10 +1,10 @@
-//! Turns a block of Mermaid, or a `.mmd` file that is used as an image, into a figure. What cannot
-//! be drawn stays code, with a warning at each line that prevents it.
+//! Turns a block of Mermaid, or a `.mmd` file that is used as an image, into a figure. A sequence
+//! diagram that cannot be drawn is an error. Other kinds stay code, with a warning.
 
 use crate::caption::blocks::share_remaining_width;
 use crate::caption::builder::TreeBuilder;
 use crate::caption::code_blocks::render_code_block;
-use crate::caption::images::RawImage;
+use crate::caption::images::{RawImage, small_paragraph};
 use crate::caption::input::Input;
 use crate::caption::tree::{DiagramFigure, Kind, Node, Tree};
 use crate::code::highlight::escape_html;
@@ -12,14 +12,14 @@ use crate::image::find_image_file;
 use crate::image::options::ImageOptions;
 use crate::markdown::names_mermaid;
 use crate::measure::bold_text_width;
-use diagnostic::{Diagnostic, Source};
+use diagnostic::{Diagnostic, Severity, Source};
 use mermaid::diagram::Diagram;
 use pulldown_cmark::CodeBlockKind;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// The maximum number of warnings about one diagram.
-const WARNINGS_MAX: usize = 10;
+/// The maximum number of messages about one diagram.
+const PROBLEMS_MAX: usize = 10;
 /// The maximum size of a `.mmd` file.
 const FILE_BYTES_MAX: usize = 64_000;
 const UNMARKED: &str = "this diagram is not marked as Mermaid, so readers see its source";
@@ -31,12 +31,12 @@ pub(crate) fn is_mermaid(kind: &CodeBlockKind<'_>) -> bool {
 
 /// Converts a fenced block, whose range includes the fences.
 pub(super) fn convert_block(input: &mut Input<'_>, code: String, block: &Range<usize>) -> Kind {
-    let (diagram, warnings) = parse_with_warnings(&code);
-    for warning in warnings {
+    let (diagram, severity, problems) = parse_diagram(input, &code);
+    for problem in problems {
         // The opening fence comes before the first line of the diagram.
-        let line = line_range(&input.text[block.clone()], warning.line + 1);
+        let line = line_range(&input.text[block.clone()], problem.line + 1);
         let range = block.start + line.start..block.start + line.end;
-        input.report_warning(range, warning.message, warning.help);
+        input.report(severity, range, problem.message, problem.help);
     }
     match diagram {
         Some(diagram) => figure(diagram, ImageOptions::default()),
@@ -56,12 +56,11 @@ pub(super) fn place_file(
         return end;
     };
 
-    let (diagram, warnings) = parse_with_warnings(&source.text);
-    for warning in warnings {
-        let span = source.span(line_range(&source.text, warning.line));
-        input
-            .diagnostics
-            .push(Diagnostic::warning(span, warning.message).help(warning.help));
+    let (diagram, severity, problems) = parse_diagram(input, &source.text);
+    for problem in problems {
+        let span = source.span(line_range(&source.text, problem.line));
+        let error = Diagnostic::error(span, problem.message).help(problem.help);
+        input.diagnostics.push(Diagnostic { severity, ..error });
     }
 
     let caption = (!raw.title.is_empty()).then(|| small_paragraph(raw.title));
@@ -165,18 +164,23 @@ fn read_file(input: &mut Input<'_>, raw: &RawImage<'_>) -> Option<Arc<Source>> {
 }
 
 /// Returns the diagram if it can be drawn, and what its author must be told.
-fn parse_with_warnings(code: &str) -> (Option<Diagram>, Vec<mermaid::ParseError>) {
-    let (mut warnings, diagram) = match mermaid::parse(code) {
-        Ok(diagram) => (diagram.warnings.clone(), Some(diagram)),
-        Err(mut errors) => {
+fn parse_diagram(
+    input: &Input<'_>,
+    code: &str,
+) -> (Option<Diagram>, Severity, Vec<mermaid::ParseError>) {
+    let may_stay_code = || input.tolerates_invalid_markup() || !mermaid::is_sequence_diagram(code);
+    let (mut problems, severity, diagram) = match mermaid::parse(code) {
+        Ok(diagram) => (diagram.warnings.clone(), Severity::Warning, Some(diagram)),
+        Err(mut errors) if may_stay_code() => {
             for error in &mut errors {
                 error.message += ", so readers see the diagram as code";
             }
-            (errors, None)
+            (errors, Severity::Warning, None)
         }
+        Err(errors) => (errors, Severity::Error, None),
     };
-    warnings.truncate(WARNINGS_MAX);
-    (diagram, warnings)
+    problems.truncate(PROBLEMS_MAX);
+    (diagram, severity, problems)
 }
 
 /// Returns the options of an image if a diagram can follow them here, and warns otherwise.
@@ -219,14 +223,6 @@ fn figure(diagram: Diagram, options: ImageOptions) -> Kind {
         side: options.side,
         width: options.width.map(|width| width.to_percent() as u32),
     }))
-}
-
-fn small_paragraph(words: &str) -> Node {
-    let text = Node::new(Kind::Text(words.to_string()), Vec::new());
-    Node::new(
-        Kind::Paragraph,
-        vec![Node::new(Kind::Styled("small"), vec![text])],
-    )
 }
 
 fn plain_code(input: &mut Input<'_>, code: String, range: &Range<usize>) -> Kind {

@@ -121,20 +121,18 @@ impl HtmlWriter<'_> {
 
     /// Wraps an image with a width, so that the style can apply that.
     fn write_image(&mut self, figure: &LoadedImage) {
-        let Some(style) = &figure.sizing else {
-            return self.html.push_str(&figure.image);
-        };
-        self.html.extend([
-            "<span class=\"sized\" style=\"",
-            style,
-            "\">",
-            &figure.image,
-        ]);
-        if !figure.title.is_empty() {
+        let title = escape_html(&figure.title);
+        let title = (!title.is_empty()).then(|| format!("<small>{title}</small>"));
+        if let Some(style) = &figure.sizing {
+            let start = format!("<span class=\"sized\" style=\"{style}\">");
+            let title = title.unwrap_or_default();
+            self.html.extend([&start, &figure.image, &title, "</span>"]);
+        } else {
+            // The image is part of a line, so its title follows it there.
+            self.html.push_str(&figure.image);
             self.html
-                .extend(["<small>", &escape_html(&figure.title), "</small>"]);
+                .extend(title.iter().flat_map(|title| [" ", title]));
         }
-        self.html.push_str("</span>");
     }
 
     fn write_block(&mut self, node: &Node) {

@@ -2,7 +2,7 @@
 
 use crate::caption::builder::TreeBuilder;
 use crate::caption::input::{Input, TextKind};
-use crate::caption::tree::{Kind, LoadedImage};
+use crate::caption::tree::{Kind, LoadedImage, Node};
 use crate::code::highlight::escape_html;
 use crate::image::Image;
 use crate::image::options::{ImageOptions, Width};
@@ -86,6 +86,9 @@ impl SlideImages {
         let is_answer = reveal.is_card && is_after_pause;
         if options.fills && raw.is_on_slide && !is_answer && self.backdrop.is_none() {
             self.backdrop = Some(Box::new(render_backdrop(input, &image, description)));
+            if !raw.title.is_empty() {
+                text.push_block_amid_text(small_paragraph(raw.title));
+            }
             return end;
         }
 
@@ -132,13 +135,15 @@ fn warn_about_unsized_image(input: &mut Input<'_>, raw: &RawImage<'_>) {
                     without line breaks, that is `<br><br>`";
         input.report_warning(raw.range.clone(), message, help);
     }
+}
 
-    if !raw.title.is_empty() {
-        let message = "the title in quotes is not shown below this image";
-        let help =
-            "give the image a width, like `![50%: …](…)`, or write the title as a line of text";
-        input.report_warning(raw.range.clone(), message, help);
-    }
+/// Returns the words below a figure that has no place for them.
+pub(super) fn small_paragraph(words: &str) -> Node {
+    let text = Node::new(Kind::Text(words.to_string()), Vec::new());
+    Node::new(
+        Kind::Paragraph,
+        vec![Node::new(Kind::Styled("small"), vec![text])],
+    )
 }
 
 /// Loads an image, and reports what is wrong with it.

@@ -17,7 +17,7 @@ const LINE_BYTES_MAX: usize = 400;
 /// The number of blocks whose colours are remembered.
 const CACHED_BLOCKS_MAX: usize = 1_000;
 /// The maximum number of stages of highlighted lines.
-const STAGES_MAX: usize = 50;
+pub(crate) const STAGES_MAX: usize = 50;
 
 /// Languages without a grammar of this name, each with the closest one.
 const ALIASES: [(&str, &[&str]); 9] = [
@@ -135,8 +135,7 @@ pub(crate) fn mark_lines(lines: &mut [String], stages: &Stages) -> bool {
 
 /// Parses stages such as `1|2-4,7`.
 fn parse_stages(text: &str) -> Option<Stages> {
-    let stages: Stages = text.split('|').map(parse_stage).collect::<Option<_>>()?;
-    (stages.len() <= STAGES_MAX).then_some(stages)
+    text.split('|').map(parse_stage).collect()
 }
 
 fn parse_stage(text: &str) -> Option<Vec<RangeInclusive<usize>>> {

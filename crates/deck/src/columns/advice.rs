@@ -6,7 +6,7 @@
 use crate::columns::names::{Meaning, choice_label, meaning_of};
 use crate::columns::uses::{ColumnUse, SlideSchema, TEXT, TITLE};
 use crate::image::has_image_extension;
-use diagnostic::{Diagnostic, Severity, truncate_for_message};
+use diagnostic::{Diagnostic, truncate_for_message};
 use std::collections::BTreeMap;
 use table::header::bare_name;
 use table::rows::normalize_name;
@@ -51,20 +51,19 @@ impl<'a> Advice<'a> {
         };
         let message =
             format!("the column {subject} would be left out, because the table has `subtitle`");
-        self.diagnostic(Severity::Error, &message)
+        self.error(&message)
     }
 
     /// Reports that the slides get no choices, text or title, although ignored columns may be that.
-    pub fn into_unused_text_diagnostic(mut self) -> Option<Diagnostic> {
+    pub fn into_unused_text_error(mut self) -> Option<Diagnostic> {
         let titles = self.open_columns(|column| could_be_shown(column) && is_like_title(column));
         if !self.uses.contains(&TITLE)
             && let Some(title) = titles.first()
         {
             self.proposed.insert(*title, TITLE);
         }
-        let no_titles = (Severity::Warning, "the slides have no titles");
-        let (severity, message) = self.propose_caption().unwrap_or(no_titles);
-        self.diagnostic(severity, message)
+        let message = self.propose_caption();
+        self.error(message.unwrap_or("the slides would have no titles"))
     }
 
     /// Returns the error for a table in which no column is known to be for the slides.
@@ -119,7 +118,7 @@ impl<'a> Advice<'a> {
     }
 
     /// Proposes what the captions lack, if anything, and returns a message about it.
-    fn propose_caption(&mut self) -> Option<(Severity, &'static str)> {
+    fn propose_caption(&mut self) -> Option<&'static str> {
         let answers = self.open_columns(is_like_answer);
         let has_answer = self.uses.contains(&ColumnUse::Answer);
         let answer = answers.first().copied().filter(|_| !has_answer);
@@ -131,7 +130,7 @@ impl<'a> Advice<'a> {
         if is_quiz && choices.len() > 1 {
             self.propose(&choices, TEXT);
             self.propose(answer.as_slice(), ColumnUse::Answer);
-            return Some((Severity::Error, "the slides would lack these choices"));
+            return Some("the slides would lack these choices");
         }
 
         if self
@@ -148,7 +147,7 @@ impl<'a> Advice<'a> {
             let longest = texts.max_by_key(|position| count_words(&self.found[*position]))?;
             self.proposed.insert(longest, TEXT);
         }
-        Some((Severity::Warning, "the slides have no text"))
+        Some("the slides would have no text")
     }
 
     fn propose(&mut self, positions: &[usize], column_use: ColumnUse) {
@@ -168,19 +167,19 @@ impl<'a> Advice<'a> {
         (0..self.uses.len()).filter(is_open).collect()
     }
 
-    fn diagnostic(&self, severity: Severity, message: &str) -> Option<Diagnostic> {
+    fn error(&self, message: &str) -> Option<Diagnostic> {
         let first = &self.found[*self.proposed.keys().next()?];
         let columns = if self.proposed.len() == 1 {
             "this column"
         } else {
             "these columns"
         };
-        let mut help = format!("if readers should see {columns}, {}", self.settings_help());
-        if severity == Severity::Error {
-            help = format!("list what is private as `ignored` under `[columns]`; {help}");
-        }
-        let error = Diagnostic::error(first.span.clone(), message).help(help);
-        Some(Diagnostic { severity, ..error })
+        let help = format!(
+            "list what is private as `ignored` under `[columns]`; if readers should see \
+             {columns}, {}",
+            self.settings_help()
+        );
+        Some(Diagnostic::error(first.span.clone(), message).help(help))
     }
 
     fn settings_help(&self) -> String {

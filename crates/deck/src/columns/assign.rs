@@ -101,7 +101,7 @@ impl Schema for SlideSchema {
         let unused = if is_own_header {
             advice.into_left_out_error()
         } else {
-            advice.into_unused_text_diagnostic()
+            advice.into_unused_text_error()
         };
         if let Some(unused) = unused {
             reader.report(unused);

@@ -67,7 +67,7 @@ impl Pair<'_> {
                     && last_word.chars().count() >= WORD_LETTERS_MIN
                     && (is_bold || self.inner.chars().all(is_in_word))
             }),
-            (false, true) => is_bold,
+            (false, true) => is_bold || self.is_variable(),
             (false, false) => is_bold && self.inner.chars().all(char::is_alphabetic),
         }
     }
@@ -85,12 +85,32 @@ impl Pair<'_> {
         !self.after.starts_with(is_in_spaced_script) || self.inner.ends_with(is_in_joining_script)
     }
 
+    /// Whether it is a letter that ends a product or a fraction, as in `3*f*+1` and `1/*n*`. If
+    /// an operand follows, the asterisks multiply, and between two slashes they are a comment.
+    fn is_variable(&self) -> bool {
+        let ends_operand = |sign: char| sign.is_alphanumeric() || sign == ')';
+        let follows_operand = match self.before.strip_suffix('/') {
+            Some(numerator) => numerator.ends_with(ends_operand) && !self.after.starts_with('/'),
+            None => self.before.ends_with(|sign: char| sign.is_ascii_digit()),
+        };
+        let next = self.after.strip_prefix('.').unwrap_or(self.after);
+        self.opening == "*"
+            && self.inner.parse().is_ok_and(char::is_alphabetic)
+            && follows_operand
+            && !next.starts_with(|sign| is_in_spaced_script(sign) || "([{√".contains(sign))
+    }
+
     /// Whether it is a name such as `__init__`, a part of two, or blanks: `___ing and un___`.
     fn is_name_or_blank(&self) -> bool {
         let separates_words = |sign: char| sign.is_whitespace() || is_in_joining_script(sign);
+        // Names are written like `__init__` or `__FILE__`, and words like `__Safety__`.
+        let is_capitalized =
+            self.inner.starts_with(char::is_uppercase) && self.inner.contains(char::is_lowercase);
+        let has_words =
+            self.inner.contains(separates_words) || (is_capitalized && !self.inner.contains('_'));
         self.opening.starts_with("___")
             || (self.opening == "_" && self.inner.contains('_') && !self.inner.contains("__"))
-            || (self.opening == "__" && !self.inner.contains(separates_words))
+            || (self.opening == "__" && !has_words)
     }
 
     /// Whether a sign stands for something, in brackets, quotation marks or a list: `(*)`, `"*"`.

@@ -44,9 +44,9 @@ const CLIPBOARD_COMMENTS: [&str; 9] = [
 ];
 /// What Word puts before the bullet or number of a list item. The next comment ends that.
 const WORD_MARKER_STARTS: [&str; 2] = ["<![if !supportLists]>", "<!--[if !supportLists]-->"];
-/// Inside so many elements, further inline ones are ignored. The parser may copy all that are open
-/// into each paragraph.
-const OPEN_ELEMENTS_MAX: usize = 64;
+/// The maximum number of elements inside each other. The parser may copy all that are open into
+/// each paragraph.
+pub(super) const OPEN_ELEMENTS_MAX: usize = 64;
 
 /// A cell with Markdown and HTML.
 pub(super) struct MixedText<'a> {
@@ -139,8 +139,9 @@ impl<'a> MixedText<'a> {
         self.visibilities[index] != Visibility::Shown
     }
 
-    /// Returns HTML in which all but the tags to be converted is escaped.
-    pub fn to_html(&self) -> String {
+    /// Returns HTML in which all but the tags to be converted is escaped, or else the index of the
+    /// first tag that is nested too deeply.
+    pub fn to_html(&self) -> Result<String, usize> {
         let mut html = String::new();
         // The start tags that the author has not closed yet.
         let mut open: Vec<&FoundTag> = Vec::new();
@@ -167,12 +168,15 @@ impl<'a> MixedText<'a> {
                 open.retain(|start| start.partner != Some(index));
                 let is_lone_and_hidden = self.may_hide(index) && tag.is_among(INLINE);
                 let stays_open = tag.partner.is_some() || (is_lone_and_hidden && tag.name != "img");
-                if !tag.is_end && stays_open && open.len() < OPEN_ELEMENTS_MAX {
+                if !tag.is_end && stays_open {
+                    if open.len() == OPEN_ELEMENTS_MAX {
+                        return Err(index);
+                    }
                     open.push(tag);
                 }
             }
         }
-        html + &self.escape(&self.cell[done..])
+        Ok(html + &self.escape(&self.cell[done..]))
     }
 
     /// Converts a tag, and makes sure that the tree has an element for one that may hide something
@@ -196,9 +200,7 @@ impl<'a> MixedText<'a> {
             Some(_) if tag.is_end => converted + "</object>",
             Some(_) => wrapper + &converted,
             None if tag.is_void() => wrapper + &converted + "</object>",
-            None if tag.is_among(INLINE) && open.len() < OPEN_ELEMENTS_MAX => {
-                with_index(self.source(tag), index)
-            }
+            None if tag.is_among(INLINE) => with_index(self.source(tag), index),
             None => with_index("<span>", index) + &converted,
         }
     }
@@ -233,10 +235,7 @@ impl<'a> MixedText<'a> {
         } else if (is_lone && tag.name == "p") || (tag.is_among(TABLE_PARTS) && !is_inside("table"))
         {
             "<hr>".to_string()
-        } else if tag.is_among(INLINE)
-            && !tag.is_among("img rp rt")
-            && (is_lone || open.len() == OPEN_ELEMENTS_MAX)
-        {
+        } else if tag.is_among(INLINE) && !tag.is_among("img rp rt") && is_lone {
             String::new()
         } else if is_link_within_site(tag) {
             with_index("<a>", index)

@@ -9,10 +9,12 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 /// Merged cells reach no further than this column, so that the result stays small.
-const MERGED_COLUMNS_MAX: usize = 32;
+pub(super) const MERGED_COLUMNS_MAX: usize = 32;
 
 /// Replaces the children of each row with one cell for each visible column, up to its last.
-pub(super) fn place_cells(nodes: &mut Vec<HtmlNode>) {
+/// Returns the indices of the tags whose merging beyond the limit would move other cells.
+pub(super) fn place_cells(nodes: &mut Vec<HtmlNode>) -> Vec<usize> {
+    let mut unmerged = Vec::new();
     let empty_cell = nodes.len();
     nodes.push(HtmlNode::from_tag(FoundTag {
         name: "td".to_string(),
@@ -30,7 +32,7 @@ pub(super) fn place_cells(nodes: &mut Vec<HtmlNode>) {
 
         for group in list_children(nodes, table, "tbody tfoot thead") {
             let mut placed = BTreeSet::new();
-            for Row { node, places } in lay_out_rows(nodes, group) {
+            for Row { node, places } in lay_out_rows(nodes, group, &mut unmerged) {
                 if nodes[node].mark == Mark::Removed {
                     // Its cells are hidden, even if they reach into the next row.
                     placed.extend(&nodes[node].children);
@@ -46,6 +48,7 @@ pub(super) fn place_cells(nodes: &mut Vec<HtmlNode>) {
             }
         }
     }
+    unmerged
 }
 
 /// Browsers draw the head first and the foot last, wherever they are in the source.
@@ -67,9 +70,12 @@ struct Row {
 }
 
 /// Lays out a table's head or body.
-fn lay_out_rows(nodes: &[HtmlNode], group: usize) -> Vec<Row> {
+fn lay_out_rows(nodes: &[HtmlNode], group: usize, unmerged: &mut Vec<usize>) -> Vec<Row> {
     // For each column, the latest cell in it and the first row below that.
     let mut latest = [(0, 0); MERGED_COLUMNS_MAX];
+    // The same for the merged cells beyond the limit. They do no harm if no cell follows them,
+    // as with `colspan="100"` for a whole row.
+    let mut beyond_limit: Vec<(usize, usize)> = Vec::new();
     let mut rows = Vec::new();
 
     for (index, node) in list_children(nodes, group, "tr").into_iter().enumerate() {
@@ -88,6 +94,14 @@ fn lay_out_rows(nodes: &[HtmlNode], group: usize) -> Vec<Row> {
             };
             let first = places.len();
             let n_columns = read_span(&nodes[cell], "colspan").max(1);
+            if first >= MERGED_COLUMNS_MAX {
+                let in_the_way = beyond_limit.drain(..).filter(|(_, end)| *end > index);
+                unmerged.extend(in_the_way.filter_map(|(cell, _)| nodes[cell].source));
+            }
+            let is_merged = n_columns > 1 || end > index + 1;
+            if is_merged && first.saturating_add(n_columns) > MERGED_COLUMNS_MAX {
+                beyond_limit.push((cell, end));
+            }
             places.push(cell);
             for (offset, column) in latest.iter_mut().skip(first).take(n_columns).enumerate() {
                 *column = (cell, end);

@@ -16,14 +16,18 @@
 //! our Markdown allows stays as it is, and so do tags that must be refused, such as a script.
 
 use crate::markdown::foreign_markup::MOVE_NOTES_HINT;
-use crate::markdown::html_source::MixedText;
-use crate::markdown::html_tree::{parse_html, prune};
+use crate::markdown::html_source::{MixedText, OPEN_ELEMENTS_MAX};
+use crate::markdown::html_tables::MERGED_COLUMNS_MAX;
+use crate::markdown::html_tree::{find_too_deep_tag, parse_html, prune};
 use crate::markdown::{html_cleanup, html_hidden, html_tables, html_writer};
 use diagnostic::{Diagnostic, Diagnostics};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use table::tsv::Cell;
+
+/// The maximum depth of the tree, which also has the elements that the parser supplies or closes.
+const TREE_DEPTH_MAX: usize = 100;
 
 /// Where a text is shown.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -70,6 +74,17 @@ pub(crate) fn convert_html<'a>(
                 Diagnostic::warning(span, "this address is incomplete, so the link becomes text")
                     .help("write its whole address, starting with `https://`, or remove the link")
             }
+            Loss::Nesting => {
+                let message =
+                    format!("more than {OPEN_ELEMENTS_MAX} HTML elements are inside each other");
+                Diagnostic::error(span, message)
+                    .help("remove the outer ones, or paste it as plain text (Ctrl+Shift+V)")
+            }
+            Loss::Merging => {
+                let message =
+                    format!("only the first {MERGED_COLUMNS_MAX} columns can have merged cells");
+                Diagnostic::error(span, message).help("split this cell, or the table")
+            }
             Loss::WordList => {
                 Diagnostic::warning(span, "this list item from Word loses its indentation")
                     .help("write it as a line that starts with `- `, and indent it to nest it")
@@ -102,6 +117,10 @@ pub(super) enum Loss {
     /// Letters that a font turns into pictures.
     PictureFont,
     WordList,
+    /// Everything, because it is nested too deeply.
+    Nesting,
+    /// The columns or rows that a cell covers.
+    Merging,
 }
 
 /// Each loss with the index of its start tag. The parser may make several elements of one tag.
@@ -116,11 +135,22 @@ fn convert(cell: &str, destination: Destination) -> (Cow<'_, str>, Vec<(Range<us
         return (cell.into(), Vec::new());
     }
 
-    let mut nodes = parse_html(&text.to_html());
+    let refuse_nesting = |index: usize| {
+        let start_tag = text.tags[index].range.clone();
+        (Cow::from(""), vec![(start_tag, Loss::Nesting)])
+    };
+    let mut nodes = match text.to_html() {
+        Ok(html) => parse_html(&html),
+        Err(index) => return refuse_nesting(index),
+    };
     html_cleanup::mark_page_controls(&mut nodes, &text.tags);
     let mut losses = html_hidden::mark_hidden_nodes(&mut nodes, &text.tags, &text.visibilities);
-    html_tables::place_cells(&mut nodes);
+    let unmerged = html_tables::place_cells(&mut nodes);
+    losses.extend(unmerged.into_iter().map(|index| (index, Loss::Merging)));
     prune(&mut nodes);
+    if let Some(index) = find_too_deep_tag(&nodes, TREE_DEPTH_MAX) {
+        return refuse_nesting(index);
+    }
     losses.extend(html_cleanup::list_lost_styles(&nodes, &text.tags));
 
     let options = html_writer::Options {

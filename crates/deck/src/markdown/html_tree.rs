@@ -80,6 +80,20 @@ pub(crate) fn list_descendants(nodes: &[HtmlNode], node: usize) -> Vec<usize> {
     found
 }
 
+/// If the tree has more levels than this, returns the index of the innermost tag on the way there.
+pub(crate) fn find_too_deep_tag(nodes: &[HtmlNode], depth_max: usize) -> Option<usize> {
+    let mut pending = vec![(ROOT, 0, 0)];
+    while let Some((index, depth, outer_source)) = pending.pop() {
+        let source = nodes[index].source.unwrap_or(outer_source);
+        if depth > depth_max {
+            return Some(source);
+        }
+        let children = nodes[index].children.iter().rev();
+        pending.extend(children.map(|child| (*child, depth + 1, source)));
+    }
+    None
+}
+
 /// Returns for each node whether it or a node in it passes a test.
 pub(crate) fn find_ancestors(nodes: &[HtmlNode], test: impl Fn(usize) -> bool) -> Vec<bool> {
     let mut is_found = vec![false; nodes.len()];

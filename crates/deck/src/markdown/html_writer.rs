@@ -18,10 +18,9 @@ pub(crate) const PARAGRAPHS: &str = "address caption dd dt figcaption p summary"
 /// Stands for the `<` of a placeholder, which has to be escaped everywhere but in code.
 pub(crate) const LITERAL_BRACKET: &str = "<\u{2}";
 
-/// Of elements that are nested more deeply, only the text is kept. This bounds the recursion.
-const DEPTH_MAX: usize = 100;
-/// Lists that are nested more deeply are indented no further, so that the result stays small.
-const LIST_DEPTH_MAX: usize = 8;
+/// Lists that are nested more deeply are indented no further, so that the result stays small. The
+/// Markdown is refused at this depth.
+const LIST_DEPTH_MAX: usize = 16;
 
 /// What becomes of blocks and lines.
 #[derive(Clone, Copy, Default)]
@@ -32,7 +31,7 @@ pub(crate) struct Options {
     pub breaks_lines_with_tags: bool,
 }
 
-/// Writes a whole tree.
+/// Writes a whole tree. The caller limits its depth, which bounds the recursion.
 pub(crate) fn write_markdown(nodes: &[HtmlNode], options: Options) -> String {
     let mut writer = Writer {
         nodes,
@@ -72,7 +71,6 @@ struct Writer<'a> {
 /// What a node inherits from the elements around it.
 #[derive(Clone, Copy, Default)]
 struct Context {
-    depth: usize,
     /// Whether text is not Markdown.
     is_literal: bool,
     is_code: bool,
@@ -114,9 +112,8 @@ impl<'a> Writer<'a> {
         let has_symbol_font =
             html_styles::chooses_symbol_font(&node.tag).unwrap_or(outer.has_symbol_font);
         for child in self.children(node) {
-            self.context.depth += 1;
             self.context.has_symbol_font = has_symbol_font;
-            if child.tag.name.is_empty() || outer.depth > DEPTH_MAX {
+            if child.tag.name.is_empty() {
                 self.write_text(&collect_text(self.nodes, child));
             } else {
                 self.write_element(child);

@@ -65,7 +65,7 @@ impl PreparedMarkdown {
         let lines = expand_line_ending_br_tags(cell);
         let lines = latex::convert_latex_delimiters(&lines);
         let mut markdown = PreparedMarkdown::with_capacity(lines.len());
-        let lines = normalize_list_marker_spaces(&lines);
+        let lines = normalize_marker_spaces(&lines);
         let lines = pasted::convert_lines(&lines);
         let prose = lines
             .iter()
@@ -304,9 +304,9 @@ pub(crate) fn names_mermaid(info: &str) -> bool {
     language.is_some_and(|language| language.eq_ignore_ascii_case("mermaid"))
 }
 
-/// Replaces the no-break spaces that word processors put around list markers with ordinary spaces
-/// of the same length in bytes. Otherwise, the marker would not begin a list.
-fn normalize_list_marker_spaces(lines: &str) -> Cow<'_, str> {
+/// Replaces the no-break spaces that word processors and keyboards put around a marker with
+/// ordinary spaces of the same length in bytes. Otherwise, it would begin no list or heading.
+fn normalize_marker_spaces(lines: &str) -> Cow<'_, str> {
     if !lines.contains(NO_BREAK_SPACE) {
         return Cow::Borrowed(lines);
     }
@@ -319,12 +319,20 @@ fn normalize_list_marker_spaces(lines: &str) -> Cow<'_, str> {
 }
 
 fn normalize_marker_spaces_in_line(line: &str) -> String {
-    let Some(item) = strip_list_marker(line) else {
+    let Some(item) = strip_list_marker(line).or_else(|| strip_heading_marker(line)) else {
         return line.to_string();
     };
     // A no-break space has two bytes in UTF-8, so it becomes two spaces.
     let marker = &line[..line.len() - item.len()];
     marker.replace(NO_BREAK_SPACE, "  ") + item
+}
+
+/// If a line is a heading, returns what follows its signs and one space.
+fn strip_heading_marker(line: &str) -> Option<&str> {
+    let after_signs = line.strip_prefix('#')?.trim_start_matches('#');
+    // `# of users` is no heading.
+    let title = after_signs.strip_prefix(NO_BREAK_SPACE)?;
+    (!title.starts_with("of ")).then_some(title)
 }
 
 /// If a line is an item of a list, returns what follows its marker and one space.
