@@ -6,7 +6,7 @@ use std::fs;
 use support::command::{run_synod, stdout_and_stderr};
 use support::deck::try_build;
 use support::suite::quick_or_full;
-use synod::import::markdown::{ImportedDeck, import_markdown};
+use synod::import::markdown::ImportedDeck;
 use synod::site::Inputs;
 use tempfile::TempDir;
 
@@ -348,6 +348,15 @@ const DECKS: [(&str, &str); 5] = [
     ("a.md", REMARK),
     ("a.html", REVEAL),
 ];
+
+/// Imports a deck whose folders cannot be listed.
+fn import_markdown(
+    name: &str,
+    bytes: &[u8],
+    read_file: &dyn Fn(&str) -> Option<Vec<u8>>,
+) -> Result<ImportedDeck, String> {
+    synod::import::markdown::import_markdown(name, bytes, read_file, &|_| Vec::new())
+}
 
 fn try_import(name: &str, text: &str) -> Result<ImportedDeck, String> {
     let files = BTreeMap::from(FILES);
@@ -1214,7 +1223,7 @@ fn style_sheets_are_found_where_their_programs_look() {
         (
             "a.md",
             "marp: true\ntheme: uni",
-            [("theme.css", ""), ("../themes/theme.css", &theme)],
+            [("theme.css", ""), ("../style.css", &theme)],
         ),
         (
             "a.md",
@@ -1230,6 +1239,85 @@ fn style_sheets_are_found_where_their_programs_look() {
         let deck = import_markdown(name, text.as_bytes(), &read).expect(matter);
         assert!(!build(&deck).0.contains("SECRET"), "{matter}");
     }
+}
+
+#[test]
+fn a_marp_theme_is_found_by_the_name_that_it_declares() {
+    for (settings, text, sheet) in [
+        (".marprc.yml", "themeSet: ./shared/a.css", "shared/a.css"),
+        (
+            ".marprc.yaml",
+            "themeSet:\n  - none\n  - css/",
+            "css/b/a.css",
+        ),
+        (".marprc", "themeSet: css/*.css", "css/a.css"),
+        (".marprc", r#"{"themeSet":["none","css"]}"#, "css/a.css"),
+        ("marp.config.json", r#"{"themeSet":"."}"#, "css/a.css"),
+        (
+            "package.json",
+            r#"{"marp":{"themeSet":"css"}}"#,
+            "css/a.css",
+        ),
+        ("package.json", "{}", "themes/default.css"),
+    ] {
+        let folder = TempDir::new().expect("a folder can be made");
+        let deck = "---\nmarp: true\ntheme: uni\n---\n# Public\n\n<span class=gone>SECRET</span>";
+        for (path, content) in [
+            ("package.json", "{}"),
+            (settings, text),
+            (sheet, "/* @theme uni */ .gone { display: none }"),
+            ("themes/a.css", "/* @theme uni-dark */"),
+            ("talks/a.md", deck),
+        ] {
+            let path = folder.path().join(path);
+            fs::create_dir_all(path.parent().expect("it has one")).expect("it can be made");
+            fs::write(path, content).expect("it can be written");
+        }
+        let output = run_synod(folder.path(), &["import", "talks/a.md"]);
+        let report = format!("{:?}", stdout_and_stderr(&output));
+        assert!(
+            output.status.success() && report.contains("notes"),
+            "{text}: {report}"
+        );
+    }
+}
+
+#[test]
+fn variables_have_italics_and_products_have_none() {
+    let text = "---\nmarp: true\n---\n# A\n\n3*f*+1\n\n1/*n*\n\nI/*many*\n\n2*10*3\n\na*b*c";
+    let imported = table("a.md", text);
+    for expected in [
+        "3<em>f</em>+1",
+        "1/<em>n</em>",
+        "I/<em>many</em>",
+        r"2\*10\*3",
+        r"a\*b\*c",
+    ] {
+        assert!(imported.contains(expected), "{imported}");
+    }
+}
+
+#[test]
+fn a_footer_keeps_its_words_apart() {
+    for (footer, expected) in [
+        (
+            "<span>Systems</span><span>week 3</span>",
+            "Systems · week 3",
+        ),
+        ("Systems<span class=right>Ada</span>", "Systems · Ada"),
+        ("<span>S</span>ystems <span>Ada</span>", "Systems Ada"),
+    ] {
+        let text = format!("---\nmarp: true\nfooter: {footer}\n---\n# A");
+        let deck = try_import("a.md", &text).expect("it is a deck");
+        let settings = String::from_utf8_lossy(&deck.files["deck.toml"]);
+        assert!(settings.contains(expected), "{settings}");
+    }
+}
+
+#[test]
+fn code_with_too_many_steps_stays_code() {
+    let text = format!("# A\n\n```js {{{}1}}\na\n```", "1|".repeat(50));
+    assert!(table("a.md", &text).contains("```js\na\n```"));
 }
 
 #[test]

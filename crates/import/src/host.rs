@@ -7,6 +7,16 @@ use crate::yaml::Yaml;
 pub const TEXT_BYTES_MAX: usize = 4 << 20;
 /// The folders in which the root of a project is looked for, the nearest first.
 pub(crate) const ANCESTORS: [&str; 5] = ["", "../", "../../", "../../../", "../../../../"];
+/// The files with the settings of Marp CLI. They are the only hidden ones that are read, and only
+/// for the paths of themes.
+pub const MARP_SETTINGS: [&str; 6] = [
+    "package.json",
+    ".marprc",
+    ".marprc.json",
+    ".marprc.yaml",
+    ".marprc.yml",
+    "marp.config.json",
+];
 /// The length from which a run of encoded characters counts as an embedded image.
 const EMBEDDED_BYTES_MIN: usize = 1_000;
 
@@ -25,6 +35,10 @@ pub struct CopiedImage {
 pub trait Host {
     /// Reads a file.
     fn read_file(&self, path: &str) -> Option<Vec<u8>>;
+
+    /// Lists the CSS files in a folder and below it, in order. Its path is empty or ends with a
+    /// slash, and begins each of theirs.
+    fn list_sheets(&self, folder: &str) -> Vec<String>;
 
     /// Checks the size of all files that have been read.
     ///

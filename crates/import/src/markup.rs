@@ -10,6 +10,7 @@ use crate::text::{self, Replacement, dedent, delimited, encode_attribute, html_t
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use pulldown_cmark::{BrokenLink, CodeBlockKind, Event, LinkType, Options, Parser, Tag, TagEnd};
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// How often Markdown inside HTML inside Markdown is parsed.
 const DEPTH_MAX: usize = 4;
@@ -100,11 +101,16 @@ impl Renderer {
                 Event::Start(Tag::CodeBlock(kind)) => {
                     self.render_code(&kind, &take_text(&mut parser), depth)
                 }
-                Event::Start(Tag::List(first)) if self.is_fragmented(&markdown[range]) => {
+                Event::Start(Tag::List(first)) if self.is_fragmented(&markdown[range.clone()]) => {
                     match first {
                         Some(first) => format!("<ol class=\"incremental\" start=\"{first}\">"),
                         None => "<ul class=\"incremental\">".to_string(),
                     }
+                }
+                Event::Start(Tag::Emphasis) | Event::End(TagEnd::Emphasis)
+                    if is_product(markdown, range.clone()) =>
+                {
+                    "&#42;".to_string()
                 }
                 Event::Start(Tag::Image {
                     dest_url, title, ..
@@ -379,4 +385,17 @@ fn take_text<'t, Range>(parser: &mut impl Iterator<Item = (Event<'t>, Range)>) -
         _ => None,
     });
     texts.collect()
+}
+
+/// Whether the asterisks of an emphasis multiply, as in `2*10*3`, and unlike in `un*believ*able`.
+fn is_product(markdown: &str, emphasis: Range<usize>) -> bool {
+    let (before, after) = (&markdown[..emphasis.start], &markdown[emphasis.end..]);
+    let Some(inner) = text::strip_around(&markdown[emphasis], "*", "*") else {
+        return false;
+    };
+    let is_word = inner.chars().count() > 1 && inner.chars().all(char::is_alphabetic);
+    before.ends_with(|ch: char| ch.is_ascii_alphanumeric() || ch == ')')
+        && after.starts_with(|ch: char| ch.is_ascii_alphanumeric() || ch == '(')
+        && !inner.starts_with('*')
+        && !is_word
 }

@@ -261,7 +261,9 @@ fn write_styled(style: TextStyle, inner: &[Inline], before: &str, next: Option<&
         None | Some(Inline::Break) => true,
         Some(_) => false,
     };
-    let starts_word = !leading.is_empty() || before.is_empty() || before.ends_with(is_boundary);
+    // Synod keeps the asterisks of `logs/*old*`, `a.*b*` and `(a+b)*c*`.
+    let follows_boundary = before.ends_with(is_boundary) && !before.ends_with(['/', '.', ')']);
+    let starts_word = !leading.is_empty() || before.is_empty() || follows_boundary;
     let ends_word = !trailing.is_empty() || precedes_boundary;
     let has_plain_ends = words.trim() == words && !words.starts_with('*') && !words.ends_with('*');
     let allows_asterisks = starts_word && ends_word && has_plain_ends;

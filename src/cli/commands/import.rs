@@ -17,13 +17,15 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use workspace::Workspace;
 use workspace::error::EditError;
-use workspace::import::markdown::import_markdown;
+use workspace::import::markdown::{MARP_SETTINGS, import_markdown};
 use workspace::import::pdf::{self, PdfDocument};
 
 /// The extensions of the files of other programs, which can all export a PDF.
 const EXPORTING_FORMATS: [&str; 8] = ["key", "odp", "pps", "ppsx", "ppt", "pptx", "tex", "typ"];
 /// The files and folders that mark the root of a repository.
 const ROOT_MARKERS: [&str; 3] = [".git", "_quarto.yml", "package.json"];
+/// The number of levels below a folder of themes in which style sheets are looked for.
+const SHEET_FOLDER_DEPTH_MAX: usize = 8;
 
 /// Imports the lecture in `file`.
 pub fn import_lecture(
@@ -62,7 +64,8 @@ pub fn import_lecture(
         }
         let lecture =
             LectureFiles::new(file).map_err(|it| fail(&format!("cannot be read: {it}")))?;
-        let deck = import_markdown(&name, &bytes, &|path| lecture.read(path))
+        let list_sheets = |folder: &str| lecture.list_sheets(folder, SHEET_FOLDER_DEPTH_MAX);
+        let deck = import_markdown(&name, &bytes, &|path| lecture.read(path), &list_sheets)
             .map_err(|it| fail(format!("{it}\n{}", lecture.report()).trim_end()))?;
         let dir = dir.unwrap_or_else(default_dir);
         write_deck_folder(&dir, deck.files)?;
@@ -117,8 +120,11 @@ impl LectureFiles {
         let real = exact.or_else(|| find_ignoring_case(&self.folder, path)?.canonicalize().ok())?;
         let extension = path.rsplit('.').next().unwrap_or_default().to_lowercase();
         // A link with a harmless name can point to `.env`. The lecture's own folders may be hidden.
+        let is_marp_settings =
+            |name: &&str| real.ends_with(name) && Path::new(path).ends_with(name);
         let is_hidden = real
             .ancestors()
+            .skip(usize::from(MARP_SETTINGS.iter().any(is_marp_settings)))
             .take_while(|it| !self.folder.starts_with(it))
             .filter_map(Path::file_name)
             .any(|name| name.to_string_lossy().starts_with('.'));
@@ -131,6 +137,29 @@ impl LectureFiles {
             return None;
         }
         disk::read_file_with_limit(&real, image::FILE_BYTES_MAX as u64).ok()?
+    }
+
+    /// Lists the CSS files in a folder of the repository, and `depth` levels below it.
+    fn list_sheets(&self, folder: &str, depth: usize) -> Vec<String> {
+        let real = self.folder.join(folder).canonicalize().ok();
+        let inside = real.filter(|real| real.starts_with(&self.root));
+        let entries = inside.and_then(|real| real.read_dir().ok());
+
+        let mut sheets = Vec::new();
+        for entry in entries.into_iter().flatten().flatten() {
+            let name = entry.file_name().to_string_lossy().into_owned();
+            if name.starts_with('.') || name == "node_modules" {
+                continue;
+            }
+            // A link does not count as a folder, so there are no cycles.
+            if depth > 0 && entry.file_type().is_ok_and(|kind| kind.is_dir()) {
+                sheets.extend(self.list_sheets(&format!("{folder}{name}/"), depth - 1));
+            } else if name.to_lowercase().ends_with(".css") {
+                sheets.push(format!("{folder}{name}"));
+            }
+        }
+        sheets.sort();
+        sheets
     }
 
     /// Returns a line of the report for each file that was refused.

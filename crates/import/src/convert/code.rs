@@ -17,6 +17,8 @@ use crate::yaml::Yaml;
 const DIAGRAM_LANGUAGES: &str = "d2 dot graphviz mermaid plantuml puml tikz";
 /// The maximum number of lines of a diagram's code that stay on the slide.
 const DIAGRAM_LINES_MAX: usize = 14;
+/// The maximum number of steps of highlighted lines that Synod accepts.
+const HIGHLIGHT_STEPS_MAX: usize = 50;
 
 /// A block of code, without the options and marks that are written in it.
 struct Listing {
@@ -79,7 +81,7 @@ impl Converter<'_> {
             return blocks;
         }
 
-        let listing = match self.deck.dialect {
+        let mut listing = match self.deck.dialect {
             Dialect::Remark => parse_highlight_marks(language, &code),
             _ => Listing {
                 language,
@@ -87,6 +89,12 @@ impl Converter<'_> {
                 highlights: highlighted_lines(info, options.get("code-line-numbers")),
             },
         };
+        if listing.highlights.split('|').count() > HIGHLIGHT_STEPS_MAX {
+            listing.highlights.clear();
+            self.record_loss(format!(
+                "code with more than {HIGHLIGHT_STEPS_MAX} steps has no highlighted lines"
+            ));
+        }
         if is_cell {
             self.convert_cell(listing, &options, context)
         } else if listing.code.is_empty() {

@@ -142,6 +142,7 @@ impl<'a> Converter<'a> {
         let mut tree = self.renderer.parse(markdown);
         css::apply_styles(&self.styles, &SourceSlide::default(), &mut tree);
         self.remove_private_elements(&mut tree, &mut Element::default());
+        separate_spans(&mut tree);
         let line = self.convert_inlines(&tree.children, context);
         write_single_line(&line).replace("<br>", " · ")
     }
@@ -356,4 +357,31 @@ fn implied_style(element: &Element, blocks: &[Block], context: Context) -> Optio
 
 fn heading_level(element: &Element) -> Option<u8> {
     element.name.strip_prefix('h')?.parse().ok()
+}
+
+/// Puts a separator between the parts of a footer that touch, which only its styles set apart.
+fn separate_spans(parent: &mut Element) {
+    let (mut previous_text, mut previous_name) = (String::new(), String::new());
+    for mut node in std::mem::take(&mut parent.children) {
+        let (text, name) = match &mut node {
+            Node::Text(text) => (text.clone(), String::new()),
+            Node::Element(element) => {
+                separate_spans(element);
+                (element.text(), element.name.clone())
+            }
+        };
+        if !text.is_empty() {
+            // A span may also colour the first letter of a word.
+            let begins_part = text.starts_with(|ch: char| ch.is_uppercase() || ch.is_numeric())
+                || (text.starts_with(|ch: char| ch.is_alphabetic() || "©@#".contains(ch))
+                    && name == previous_name);
+            let ends_part =
+                previous_text.ends_with(|ch: char| ch.is_alphanumeric() || ").!?".contains(ch));
+            if ends_part && begins_part && (name == "span" || previous_name == "span") {
+                parent.children.push(Node::Text(" · ".to_string()));
+            }
+            (previous_text, previous_name) = (text, name);
+        }
+        parent.children.push(node);
+    }
 }

@@ -1,6 +1,7 @@
 //! Splits a deck of Marp at its rules and headings, and sorts its comments into directives and
 //! notes.
 
+use crate::dialect::marp_theme::add_marp_theme;
 use crate::dialect::styles;
 use crate::dom::is_one_of;
 use crate::host::Host;
@@ -43,7 +44,7 @@ pub fn read(text: &str, host: &dyn Host, deck: &mut SourceDeck) {
     deck.author = settings.get("author").to_string();
     deck.language = settings.get("lang").to_string();
     deck.description = settings.get("description").to_string();
-    styles::add_marp_theme(settings.get("theme"), host, deck);
+    add_marp_theme(settings.get("theme"), host, deck);
     styles::add_css(settings.get("style"), host, deck);
     deck.keeps_line_breaks = !is_wrapped(&blanked);
 

@@ -5,6 +5,7 @@ mod detect;
 mod footnotes;
 mod html_notes;
 mod marp;
+mod marp_theme;
 mod obsidian;
 mod page;
 mod pandoc;

@@ -1,9 +1,9 @@
 //! Collects the style sheets of a deck, and stands in for those of its program's themes.
 
 use crate::dialect::reveal;
-use crate::dialect::sheet_files::{MARP_THEMES, SheetReader};
+use crate::dialect::sheet_files::SheetReader;
 use crate::dom::{Element, is_one_of};
-use crate::host::{ANCESTORS, Host, folder_of, read_text, read_yaml};
+use crate::host::{Host, folder_of, read_text, read_yaml};
 use crate::source::{Dialect, SourceDeck};
 use crate::text::{self, Fences, after_last, html_tag, remove_comments, up_to};
 use crate::yaml::Yaml;
@@ -66,30 +66,6 @@ pub fn add_theme(theme: &str, host: &dyn Host, deck: &mut SourceDeck) {
     }
 }
 
-/// Adds the file of a Marp theme, unless the theme comes with Marp.
-pub fn add_marp_theme(name: &str, host: &dyn Host, deck: &mut SourceDeck) {
-    let own_file = if is_sheet(name) {
-        name.to_string()
-    } else {
-        format!("{name}.css")
-    };
-    let declaration = format!("@theme {name}");
-    for folder in ANCESTORS.into_iter().filter(|_| !name.is_empty()) {
-        for file in [&own_file, "theme.css", "style.css"] {
-            for path in [format!("{folder}{file}"), format!("{folder}themes/{file}")] {
-                let css = read_text(host, &path, &["css"]);
-                if css.is_some_and(|css| file == own_file || css.contains(&declaration)) {
-                    return add_file(&path, host, deck);
-                }
-            }
-        }
-    }
-    if !name.is_empty() && !is_one_of(name, MARP_THEMES) {
-        let sheet = format!("the theme `{name}` (as `{own_file}`)");
-        deck.unread_sheets.insert(sheet);
-    }
-}
-
 /// Adds the style sheet at an address.
 pub fn add_file(url: &str, host: &dyn Host, deck: &mut SourceDeck) {
     let unread = &mut deck.unread_sheets;
@@ -145,7 +121,8 @@ fn scope_of(tag: &str, dialect: Dialect) -> Scope {
     }
 }
 
-fn is_sheet(url: &str) -> bool {
+/// Whether an address is that of a style sheet, and not the name of a theme.
+pub fn is_sheet(url: &str) -> bool {
     let extension = after_last(up_to(url, &['?', '#']), '.').to_lowercase();
     url.contains("//") || (url.contains('.') && is_one_of(&extension, "css scss sass less"))
 }

@@ -33,15 +33,20 @@ pub struct Assets<'a> {
     /// The parsed definitions.
     macros: Macros,
     read_file: &'a dyn Fn(&str) -> Option<Vec<u8>>,
+    list_sheets: &'a dyn Fn(&str) -> Vec<String>,
     n_read_bytes: Counter<usize>,
     n_included_bytes: Counter<usize>,
 }
 
 impl<'a> Assets<'a> {
-    /// Starts without any assets. `read_file` reads the files that the deck refers to.
-    pub fn new(read_file: &'a dyn Fn(&str) -> Option<Vec<u8>>) -> Assets<'a> {
+    /// Starts without any assets. The functions reach the files that the deck refers to.
+    pub fn new(
+        read_file: &'a dyn Fn(&str) -> Option<Vec<u8>>,
+        list_sheets: &'a dyn Fn(&str) -> Vec<String>,
+    ) -> Assets<'a> {
         Assets {
             read_file,
+            list_sheets,
             n_read_bytes: Counter::new(0),
             n_included_bytes: Counter::new(0),
             images: BTreeMap::new(),
@@ -143,6 +148,10 @@ impl Host for Assets<'_> {
                 .update(|total| total + count_text_bytes(&bytes));
         }
         Some(bytes)
+    }
+
+    fn list_sheets(&self, folder: &str) -> Vec<String> {
+        (self.list_sheets)(folder)
     }
 
     fn check_limits(&self) -> Result<(), String> {

@@ -11,6 +11,7 @@ mod serialize;
 use crate::import::markdown::assets::Assets;
 use diagnostic::Source;
 use generator::site::Inputs;
+pub use importer::host::MARP_SETTINGS;
 use importer::host::{TEXT_BYTES_MAX, is_too_long};
 use std::collections::BTreeMap;
 
@@ -29,8 +30,8 @@ pub struct ImportedDeck {
     pub report: String,
 }
 
-/// Imports the deck in the file `name`. `read_file` takes a path relative to the folder of that
-/// file.
+/// Imports the deck in the file `name`. `read_file` and `list_sheets` are those of
+/// [`importer::host::Host`], and take a path relative to the folder of that file.
 ///
 /// # Errors
 ///
@@ -39,6 +40,7 @@ pub fn import_markdown(
     name: &str,
     bytes: &[u8],
     read_file: &dyn Fn(&str) -> Option<Vec<u8>>,
+    list_sheets: &dyn Fn(&str) -> Vec<String>,
 ) -> Result<ImportedDeck, String> {
     if is_too_long(bytes) {
         let limit = TEXT_BYTES_MAX >> 20;
@@ -54,7 +56,7 @@ pub fn import_markdown(
         );
     }
 
-    let mut assets = Assets::new(read_file);
+    let mut assets = Assets::new(read_file, list_sheets);
     let mut deck = importer::convert_deck(name, &source.text, &mut assets)?;
     if deck.slides.iter().all(|slide| slide.is_hidden) {
         return Err("has no visible slides; import the Markdown file that contains them".into());
