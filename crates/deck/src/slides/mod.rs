@@ -212,12 +212,6 @@ pub fn parse_slides(
     warn_about_hidden_columns(&table.table, diagnostics);
     let outline = Outline::new(table, scenes, diagnostics);
 
-    // Rendering embeds the images in the texts, so their total size has to be checked first.
-    if let Some(error) = image_uses::find_size_error(outline.block_texts(), captions.files) {
-        diagnostics.push(error);
-        return Slides::default();
-    }
-
     let targets = LinkTargets::new(&outline, scenes);
     let captions = CaptionContext {
         resolve_page: &|name| targets.resolve(name),
@@ -444,16 +438,6 @@ impl<'t> Outline<'t> {
         [scene, row.page_name.as_deref(), image]
             .into_iter()
             .flatten()
-    }
-
-    /// Returns the cells of the visible slides that can have images.
-    fn block_texts(&self) -> impl Iterator<Item = Cell<'t>> {
-        self.visible.iter().flat_map(|row| {
-            SlideColumn::ALL
-                .iter()
-                .filter(|column| column.is_block_text())
-                .filter_map(|column| row.cells.get(*column))
-        })
     }
 
     /// Returns the scenes of all rows, by their index in the table.

@@ -1,6 +1,6 @@
 //! Refuses a deck whose slides show too many bytes of images, before a host has read any.
 
-use deck::image::{Image, SHOWN_BYTES_MAX, deferred, look_up_image};
+use deck::image::{Image, SHOWN_BYTES_MAX, deferred, has_image_extension, look_up_image};
 use deck::slides::image_uses::list_image_names;
 use deck::slides::public_table::write_public_table;
 use deck::slides::slide_scenes::SceneNames;
@@ -21,8 +21,11 @@ pub(super) fn find_size_error(
     scenes: &SceneNames<'_>,
     files: &Files,
 ) -> Option<Diagnostic> {
-    // The parser of slides limits the images that are in memory already.
-    if !files.values().any(|entry| deferred::is_deferred(entry)) {
+    // Each use of an image begins with one of these signs. Most decks need no closer look.
+    let n_uses_max = table.table.source.text.matches(['!', '<']).count() as u64;
+    let images = files.iter().filter(|(path, _)| has_image_extension(path));
+    let largest = images.map(|(_, entry)| deferred::file_size(entry)).max()?;
+    if n_uses_max * largest <= COPIED_BYTES_MAX {
         return None;
     }
 
