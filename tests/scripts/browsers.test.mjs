@@ -13,6 +13,7 @@ const AUTHOR_SCRIPTS = /^(edit|code|live|loader|main|worker|pdf_worker|service|w
 
 /** Newer names in the scripts of pages, by the reason why they do no harm. */
 const HARMLESS_IN_PAGES = {
+  "only the export to PowerPoint uses it, and has a default": ".currentCSSZoom",
   "older.js adds them": `.ariaChecked, .ariaCurrent, .ariaDisabled, .ariaExpanded, .ariaLabel,
     .ariaPressed, .ariaSelected, .ariaValueText, .at, .exitFullscreen, .findLast, .findLastIndex,
     .fullscreenElement, .hidePopover, .requestFullscreen, .role, .toReversed`,

@@ -20,7 +20,7 @@ test("typed signs are text in the editor, as on the slide", () => {
     const { doc } = parse(text, "block");
     assert.equal(doc.textBetween(0, doc.content.size, "\n", "\n"), text);
   }
-  assert.equal(write(paragraph(schema.text("2"), schema.text("x", [marks.em.create()]))), "2<i>x</i>");
+  assert.equal(write(paragraph(schema.text("2"), schema.text("xy", [marks.em.create()]))), "2<i>xy</i>");
   assert.equal(write(nodes.blockquote.create(null, paragraph(schema.text("3 a")))), "> &#51; a");
 });
 

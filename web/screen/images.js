@@ -6,7 +6,7 @@
 import { find, findAll, make } from "../shared/make.js";
 import { rasterize } from "../paper/photos.js";
 import { toLine } from "./formulas.js";
-import { contentFrameOf, frameOf, linkOf } from "./measure.js";
+import { contentFrameOf, frameOf, linkOf, zoomOf } from "./measure.js";
 
 /** How many pixels a drawing and a formula get for each one on the sheet. */
 const [DRAWING_SCALE, FORMULA_SCALE] = [1.5, 4];
@@ -103,7 +103,7 @@ export function measureBackdrop(backdrop) {
 /** An image of a formula, with the styles that it has on the page. @param {HTMLElement} formula */
 function drawFormula(formula) {
   const [, , width, height] = frameOf(formula)
-    .map((length) => length / formula.currentCSSZoom + 2 * FORMULA_MARGIN);
+    .map((length) => length / zoomOf(formula) + 2 * FORMULA_MARGIN);
   const { color, fontSize } = getComputedStyle(formula);
   const copy = /** @type {HTMLElement} */ (formula.cloneNode(true));
   Object.assign(copy.style, { color, fontSize, margin: `${FORMULA_MARGIN}px` });

@@ -16,12 +16,15 @@ export function frameOf(element) {
   return [x - origin.x, y - origin.y, width, height];
 }
 
+/** How far a long text has shrunk. Older browsers do not tell. @param {Element} element */
+export const zoomOf = (element) => element.currentCSSZoom ?? 1;
+
 /**
- * A length from the style of an element, in the pixels of its sheet. A long text is zoomed out.
+ * A length from the style of an element, in the pixels of its sheet.
  * @type {(element: Element, property: string) => number}
  */
 export const lengthOf = (element, property) =>
-  (parseFloat(getComputedStyle(element).getPropertyValue(property)) || 0) * element.currentCSSZoom;
+  (parseFloat(getComputedStyle(element).getPropertyValue(property)) || 0) * zoomOf(element);
 
 /** Its padding and border at the left, top, right and bottom. @param {Element} element */
 export function insetsOf(element) {

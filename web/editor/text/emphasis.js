@@ -16,6 +16,8 @@ const [STARTS_JOINING, ENDS_JOINING] = [pattern(`^${JOINING}`), pattern(`${JOINI
 const STARTS_SPACED = pattern(`^${SPACED}`);
 const ATTACHED = pattern(`(${SPACED}|[)\\]\\\\]|(?<!\\.)\\.|(?<![*_~])/)$`);
 const SEPARATES_WORDS = pattern(`\\s|${JOINING}`);
+const CAPITALIZED = /^\p{Lu}[^_]*\p{Ll}[^_]*$/u;
+const STARTS_OPERAND = pattern(`^\\.?(${SPACED}|[([{√])`);
 
 /** What stands for a token in the source, as far as its first and last sign go. */
 const SOURCES = new Map([
@@ -58,7 +60,7 @@ function isEmphasis(text, start, end) {
 
   const isNameOrBlank = opening.startsWith("___")
     || (opening === "_" && inner.includes("_") && !inner.includes("__"))
-    || (opening === "__" && !SEPARATES_WORDS.test(inner));
+    || (opening === "__" && !SEPARATES_WORDS.test(inner) && !CAPITALIZED.test(inner));
   const areOperands = /^[,)].|^(?=[^)]{4})[a-z*_,]*( \*[a-z*_,]*)?\)/i.test(inner)
     || ENCLOSED.test(before.slice(-1) + inner.slice(0, 1))
     || ENCLOSED.test(inner.slice(-1) + after.slice(0, 1));
@@ -66,6 +68,12 @@ function isEmphasis(text, start, end) {
     && (!beginsWord || /^(\/|\.[\p{L}\p{N}])/u.test(after) || /\/$|^[^ ]*\.$/.test(inner)
       || (opening.length === 1 && inner.includes(" ")));
   if (isNameOrBlank || areOperands || isFilePattern) return false;
+
+  const followsOperand = /\d$/.test(before)
+    || (/[\p{L}\p{N})]\/$/u.test(before) && !after.startsWith("/"));
+  const isVariable = opening === "*" && /^\p{L}$/u.test(inner) && followsOperand
+    && !STARTS_OPERAND.test(after);
+  if (isVariable) return true;
 
   if (!beginsWord) return isBold && (endsWord || /^\p{L}*$/u.test(inner));
   if (endsWord || !inner.includes(" ")) return true;

@@ -19,6 +19,9 @@ export const BOX_START = /^\[!(note|tip|important|warning|caution)\]/i;
 /** The start of a line that is a formula without any dollar signs. */
 export const ENVIRONMENT_START = /^\\begin(\{(align|alignat|equation|gather|multline)\*?\})/;
 
+/** The start of a list item or a heading, whose spaces may be non-breaking. */
+const MARKER = /^\s*([-*+]|\d+[.)])\s|^#+\u00a0(?!of )/;
+
 const tokenizer = new MarkdownIt({ html: true }).disable("reference");
 // Targets are saved again, so they must stay as they are written.
 tokenizer.normalizeLink = tokenizer.normalizeLinkText = (url) => url;
@@ -86,7 +89,7 @@ function convertBullets(text) {
 
     const match = pattern.exec(line);
     if (!match) {
-      return line.replace(/^\s*([-*+]|\d+[.)])\s/, (marker) => marker.replaceAll("\u00a0", " "));
+      return line.replace(MARKER, (marker) => marker.replaceAll("\u00a0", " "));
     }
     if (!levels.includes(match[1])) levels.push(match[1]);
     return `${"    ".repeat(levels.indexOf(match[1]))}- ${line.slice(match[0].length)}`;
