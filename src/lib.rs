@@ -10,8 +10,8 @@
 //! diagnostics are printed and the pages are written to `dist`. If the deck has an error, no page
 //! is written.
 //!
-//! Start with [`cli::run`], which parses the arguments. `cli/build.rs` has the steps above,
-//! `cli/commands/` the other commands, and `cli/watch/` and `cli/lsp/` the two servers.
+//! Start with [`cli::run`], which parses the arguments. `cli/core/build.rs` has the steps above.
+//! `cli/edit/`, `cli/import/` and `cli/export/` have the commands of the other products.
 //!
 //! **This library is internal.** Other programs use the package `synod-lib`, which says what is
 //! stable. `docs/architecture.md` has a map of the packages.

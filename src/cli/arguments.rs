@@ -1,8 +1,8 @@
 //! The command line: its commands and options, and the help for them.
 
-use crate::cli::pdf_reader::{SlidePart, slide_part_parser};
-use crate::cli::render::browser::Size;
-use crate::cli::terminal::paths::ShownPath;
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::export::browser::Size;
+use crate::cli::import::pdf_reader::{SlidePart, slide_part_parser};
 use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, CommandFactory, Parser, Subcommand};
 use deck::settings;
@@ -10,11 +10,11 @@ use generator::page::context::ExitLink;
 use generator::page::course::series::SITE_SEARCH_PAGE;
 use generator::site::exam::SHEETS_MAX;
 use generator::site::is_slide_table;
+use generator::site::read::deck_files::table_format;
 use scene::play::link::{self, RunLink};
 use std::path::{Component, Path, PathBuf};
 use std::str::FromStr;
 use verify::authoring::record::RecordingStop;
-use workspace::deck_files::table_format;
 
 /// The first port that a server tries, unless `--port` names another.
 pub const DEFAULT_PORT: u16 = 4680;
@@ -151,9 +151,6 @@ pub enum Command {
         /// Include speaker notes
         #[arg(long)]
         notes: bool,
-        /// Leave out the speaker notes, which is the default
-        #[arg(long, hide = true, conflicts_with = "notes")]
-        no_notes: bool,
     },
     /// Save a slide as a PNG image (needs Chromium, Chrome or Edge)
     Screenshot(ScreenshotOptions),

@@ -1,56 +1,44 @@
 //! Turns a command line into files and messages. All input and output happens here.
 
 mod arguments;
-mod build;
-pub mod commands;
-mod export_file;
+pub mod core;
+mod edit;
+mod export;
 mod failure;
-pub mod fs;
-mod images;
-mod lsp;
-mod pdf_reader;
-pub mod render;
-mod search_thread;
-pub mod terminal;
-mod watch;
+mod import;
 
 use crate::cli::arguments::{Command, Options, SiteOptions};
-use crate::cli::build::build_and_write_deck;
-use crate::cli::commands::build_site::build_multi_deck_site;
-use crate::cli::commands::export_tla::export_tla_command;
-use crate::cli::commands::import::import_lecture;
-use crate::cli::commands::record_story::print_recorded_story;
-use crate::cli::commands::tell::{accept_stories, print_story_transcripts};
-use crate::cli::commands::theme::copy_or_print_default_theme;
-use crate::cli::commands::trace::build_deck_from_trace;
-use crate::cli::commands::translate::add_missing_translation_rows;
-use crate::cli::commands::zip::zip_deck_or_course;
+use crate::cli::core::build::build_and_write_deck;
+use crate::cli::core::build_site::build_multi_deck_site;
+use crate::cli::core::fs::course::is_course_folder;
+use crate::cli::core::terminal::print::{eprint_styled, print_bytes, print_unless_quiet};
+use crate::cli::core::theme::copy_or_print_default_theme;
+use crate::cli::core::verify::model_check_deck;
+use crate::cli::core::zip::zip_deck_or_course;
+use crate::cli::edit::record_story::print_recorded_story;
+use crate::cli::edit::tell::{accept_stories, print_story_transcripts};
+use crate::cli::edit::translate::add_missing_translation_rows;
+use crate::cli::export::pdf::print_deck_to_pdf;
+use crate::cli::export::picture::export_scene_picture;
+use crate::cli::export::screen::{ScreenFormat, export_for_screen};
+use crate::cli::export::tla::export_tla_command;
 use crate::cli::failure::Failure;
-use crate::cli::fs::course::is_course_folder;
-use crate::cli::render::pdf::print_deck_to_pdf;
-use crate::cli::render::picture::export_scene_picture;
-use crate::cli::render::screen::{ScreenFormat, export_for_screen};
-use crate::cli::terminal::print::{
-    eprint_styled, print_bytes, print_diagnostics, print_unless_quiet,
-};
-use crate::cli::terminal::progress::{ProgressLine, VerdictFilter};
-use crate::cli::terminal::verdict_report::format_claim_verdicts;
+use crate::cli::import::lecture::import_lecture;
+use crate::cli::import::trace::build_deck_from_trace;
 use clap::FromArgMatches;
 use clap::error::{ContextKind, ContextValue, ErrorKind as UsageError};
 use clap::parser::ValueSource;
 use diagnostic::escape::escape_for_terminal;
-use diagnostic::{Diagnostics, has_errors};
+use editor::ide::language_page::LANGUAGE_PAGE;
+use editor::starter::{Lesson, embedded_lessons};
+use generator::site::BuildOptions;
 use generator::site::course::COURSE_FILE;
-use generator::site::{self, BuildOptions};
+use generator::site::read::deck_files::looks_like_table;
 use include_dir::Dir;
 use std::ffi::OsString;
 use std::io::IsTerminal;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use verify::SearchMode;
-use workspace::deck_files::looks_like_table;
-use workspace::ide::hover_docs::LANGUAGE_PAGE;
-use workspace::starter::{Lesson, embedded_lessons};
 
 /// The compact reference of all formats.
 const FORMATS_REFERENCE: &str = include_str!("../../docs/llms.txt");
@@ -80,10 +68,11 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
     let name = matches.subcommand_name().unwrap_or("build");
     let options = &mut Options {
         table_command: TABLE_COMMANDS.into_iter().find(|command| *command == name),
-        ..fs::locate::locate_deck(&cli.options, table, is_given("content"))
+        ..core::fs::locate::locate_deck(&cli.options, table, is_given("content"))
     };
     if let Some((files, extension)) = subcommand.export_files()
-        && let Err(failure) = export_file::settle_name(options, files, extension, is_given("out"))
+        && let Err(failure) =
+            core::export_file::settle_name(options, files, extension, is_given("out"))
     {
         return report_and_get_exit_code(Err(failure));
     }
@@ -94,12 +83,12 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
         return report_and_get_exit_code(Err(Failure::Usage(message)));
     }
     if subcommand.export_files().is_some() {
-        fs::temporary::remove_folders_on_interrupt();
+        core::fs::temporary::remove_folders_on_interrupt();
         // `--out` has named the file. An export only takes scaled photos from the folder.
         options.out = arguments::DEFAULT_OUTPUT_FOLDER.into();
     }
     if was_started_by_double_click(options) {
-        return report_and_get_exit_code(commands::welcome::serve_welcome_page(options, &lessons));
+        return report_and_get_exit_code(edit::welcome::serve_welcome_page(options, &lessons));
     }
     report_and_get_exit_code(run_subcommand(subcommand, options, &lessons, command))
 }
@@ -142,7 +131,7 @@ fn run_subcommand(
         Command::Watch {
             options: watch_options,
             ..
-        } => watch::watch_and_serve(options, &watch_options, None, lessons),
+        } => edit::watch::watch_and_serve(options, &watch_options, None, lessons),
         Command::Trace {
             file,
             dir,
@@ -150,16 +139,16 @@ fn run_subcommand(
             open,
         } => build_deck_from_trace(options, &file, dir, watch, open),
         Command::Completions { shell } => print_shell_completions(command, shell),
-        Command::Lsp { .. } => lsp::serve(options),
+        Command::Lsp { .. } => edit::lsp::serve(options),
         Command::Zip {
             files,
             course,
             notes,
         } => zip_deck_or_course(options, files.file, course, notes),
-        Command::Grade(grade) => commands::grade::grade_homework(options, &grade),
-        Command::Check { json: false, .. } => commands::check::check_deck(options),
-        Command::Check { json: true, .. } => commands::check::check_deck_as_json(options),
-        Command::Screenshot(request) => render::screenshot::write_screenshot(options, &request),
+        Command::Grade(grade) => export::grade::grade_homework(options, &grade),
+        Command::Check { json: false, .. } => edit::check::check_deck(options),
+        Command::Check { json: true, .. } => edit::check::check_deck_as_json(options),
+        Command::Screenshot(request) => export::screenshot::write_screenshot(options, &request),
         Command::Export { name, tla } => export_tla_command(options, &name, &tla),
         Command::Verify { again } => model_check_deck(options, again),
         Command::Record { scene, run, stops } => {
@@ -181,10 +170,10 @@ fn run_subcommand(
         } => {
             let exam = generator::site::exam::Exam {
                 n_sheets: n_sheets.into(),
-                seed: seed.map_or_else(render::exam::draw_seed, Ok)?,
+                seed: seed.map_or_else(export::exam::draw_seed, Ok)?,
                 language: language.as_deref(),
             };
-            render::exam::print_exam(options, files.file, exam, seed.is_none())
+            export::exam::print_exam(options, files.file, exam, seed.is_none())
         }
         Command::Pdf {
             files,
@@ -198,7 +187,6 @@ fn run_subcommand(
             scene,
             language,
             notes,
-            ..
         } => {
             let format = ScreenFormat::PowerPoint;
             export_for_screen(options, files.file, format, [scene, language], notes)
@@ -279,13 +267,13 @@ fn create_deck_or_list_lessons(
 ) -> Result<(), Failure> {
     let lesson = lesson.and_then(|name| lessons.iter().find(|candidate| candidate.name == name));
     if let (Some(dir), Some(lesson), Some(table)) = (&dir, lesson, table) {
-        return commands::new_deck::write_deck_with_table(options, dir, lesson, &table);
+        return edit::new_deck::write_deck_with_table(options, dir, lesson, &table);
     }
     let message = match dir {
-        Some(dir) if is_course => commands::new_deck::write_new_course(&dir, lessons),
-        Some(dir) if lesson.is_none() => commands::new_deck::write_starter_deck(&dir, lessons),
-        Some(dir) => commands::new_deck::write_new_deck(&dir, lesson),
-        None => Ok(commands::new_deck::format_lesson_list(lessons)),
+        Some(dir) if is_course => edit::new_deck::write_new_course(&dir, lessons),
+        Some(dir) if lesson.is_none() => edit::new_deck::write_starter_deck(&dir, lessons),
+        Some(dir) => edit::new_deck::write_new_deck(&dir, lesson),
+        None => Ok(edit::new_deck::format_lesson_list(lessons)),
     };
     print_unless_quiet(options, &message?)
 }
@@ -334,41 +322,5 @@ fn print_help(command: clap::Command, topic: Option<String>) -> Result<(), Failu
             command.get_matches_from(words.chain(["--help".to_string()]));
             Ok(())
         }
-    }
-}
-
-fn model_check_deck(options: &Options, ignore_cache: bool) -> Result<(), Failure> {
-    let mut inputs = fs::files::read_deck(options)?;
-    inputs.searches = SearchMode::Strict;
-    let previous_cache = std::mem::take(&mut inputs.checks);
-    // Without the earlier results, everything is searched again.
-    if !ignore_cache {
-        inputs.checks.clone_from(&previous_cache);
-    }
-
-    let mut diagnostics = Diagnostics::new();
-    let mut progress = ProgressLine::new(options, VerdictFilter::All);
-    let content = site::load_content(
-        &inputs,
-        &mut |event| progress.update(event),
-        &mut diagnostics,
-    );
-
-    let verdicts = format_claim_verdicts(&content.claims);
-    let printed = progress
-        .finish()
-        .and_then(|()| print_unless_quiet(options, &verdicts));
-    print_diagnostics(options, &diagnostics);
-    // The results are saved first, so that a failure to print does not waste the searches.
-    fs::files::save_search_cache(
-        &options.content,
-        &previous_cache,
-        &content.search_cache.write(),
-    );
-    printed?;
-    if has_errors(&diagnostics) {
-        Err(Failure::Content)
-    } else {
-        Ok(())
     }
 }

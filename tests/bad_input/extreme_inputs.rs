@@ -2,13 +2,13 @@
 //! terminal.
 
 use crate::tables::slides;
+use diagnostic::{Diagnostics, Source};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
+use protocol;
 use support::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
 use support::suite::{quick_or_full, sample};
-use synod::diagnostic::{Diagnostics, Source};
-use synod::protocol;
-use synod::table::tsv::{CELL_BYTES_MAX, ROWS_MAX};
+use table::tsv::{CELL_BYTES_MAX, ROWS_MAX};
 
 #[test]
 fn a_role_with_hundreds_of_rules_is_a_mistake() {
@@ -190,7 +190,7 @@ fn no_caption_takes_long() {
 fn a_file_that_is_no_text_at_all_is_a_few_messages() {
     let size = quick_or_full(1_000_000, 20_000_000);
     for bytes in [vec![0xFF; size], vec![0; size], b"x\n".repeat(size / 4)] {
-        let mut found = synod::diagnostic::Diagnostics::new();
+        let mut found = diagnostic::Diagnostics::new();
         slides::parse_slide_table(&bytes, &mut found);
         let mut table = HEADER.as_bytes().to_vec();
         table.extend(&bytes);

@@ -6,18 +6,18 @@
 //! prints.
 
 use crate::language::fuzz_protocols;
+use diagnostic::{Diagnostics, has_errors, report};
+use generator::page::course::series::Series;
+use generator::page::templates::built_in;
+use simulation::rng::SeededRng;
 use std::fmt::Write;
 use std::fs;
 use std::sync::mpsc;
 use std::time::Duration;
 use support::deck::{HEADER, make_inputs};
 use support::suite::quick_or_full;
-use synod::diagnostic::{Diagnostics, has_errors, report};
-use synod::page::course::series::Series;
-use synod::page::templates::built_in;
-use synod::simulation::rng::SeededRng;
 use synod::site::{self, BuildOptions, Inputs};
-use synod::verify::SearchMode;
+use verify::SearchMode;
 
 /// The timeout for a build. It is generous, so that only a hang exceeds it.
 const TIMEOUT: Duration = Duration::from_secs(240);

@@ -9,22 +9,22 @@
 mod actors;
 
 use actors::Cast;
+use checker::breadth_first;
+use checker::finding::Finding;
+use checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
+use diagnostic::{Diagnostics, Source};
+use protocol;
+use protocol::ast::Runs;
+use protocol::cluster::Cluster;
+use protocol::program::{Program, Search};
+use simulation::settle::Drive;
+use simulation::world::{Rules, World};
 use stateright::{Checker, HasDiscoveries, Model};
 use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Instant;
-use synod::checker::breadth_first;
-use synod::checker::finding::Finding;
-use synod::checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
-use synod::diagnostic::{Diagnostics, Source};
-use synod::protocol;
-use synod::protocol::ast::Runs;
-use synod::protocol::cluster::Cluster;
-use synod::protocol::program::{Program, Search};
-use synod::simulation::settle::Drive;
-use synod::simulation::world::{Rules, World};
-use synod::tla;
+use tla;
 
 /// The model that all three search.
 const MODEL: Cast = Cast {

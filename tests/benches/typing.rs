@@ -79,7 +79,7 @@ fn watch_large_deck() -> WatchProcess {
         }
         table += &format!("\tSlide {number}\t{CAPTION}x\n");
     }
-    let protocol = include_str!("../../crates/workspace/src/starter/lock.protocol");
+    let protocol = include_str!("../../crates/edit/editor/src/starter/lock.protocol");
     WatchProcess::from_files(&[
         ("deck.toml", "title = \"A deck\"\n"),
         ("slides.tsv", &table),

@@ -40,25 +40,25 @@ use crate::checker::differential::naive::{
     has_queued_messages, intermediate_violations, is_possible_claim_violated, next_transitions,
     violation_label,
 };
+use checker::breadth_first;
+use checker::finding::{Counterexample, Finding, Lasso, Violation};
+use checker::random_walk;
+use checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
+use checker::{counterexample, eventually};
+use diagnostic::{Diagnostics, Source, report};
+use protocol::ablation::without_labelled_lines;
+use protocol::claim::ClaimKind;
+use protocol::cluster::Cluster;
+use protocol::program::{Claim, ClaimId, Condition, Expr, Program, RoleId};
+use protocol::value::{ActorId, Value, actors_in_set};
+use simulation::fault::Fault;
+use simulation::moves::{Move, apply_move};
+use simulation::settle::Drive;
+use simulation::world::{Envelope, Rules, Step, World, is_queued_on_arrival};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 use std::ops::Range;
 use support::suite::quick_or_full;
-use synod::checker::breadth_first;
-use synod::checker::finding::{Counterexample, Finding, Lasso, Violation};
-use synod::checker::random_walk;
-use synod::checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
-use synod::checker::{counterexample, eventually};
-use synod::diagnostic::{Diagnostics, Source, report};
-use synod::protocol::ablation::without_labelled_lines;
-use synod::protocol::claim::ClaimKind;
-use synod::protocol::cluster::Cluster;
-use synod::protocol::program::{Claim, ClaimId, Condition, Expr, Program, RoleId};
-use synod::protocol::value::{ActorId, Value, actors_in_set};
-use synod::simulation::fault::Fault;
-use synod::simulation::moves::{Move, apply_move};
-use synod::simulation::settle::Drive;
-use synod::simulation::world::{Envelope, Rules, Step, World, is_queued_on_arrival};
 
 /// The limits for a generated protocol.
 const SMALL_LIMITS: SizeLimits = SizeLimits {
@@ -122,7 +122,7 @@ fn case_numbers() -> Range<u32> {
 fn parse_program(text: &str) -> Result<Program, String> {
     let mut diagnostics = Diagnostics::new();
     let source = Source::from_bytes("generated.protocol", text.as_bytes(), &mut diagnostics);
-    synod::protocol::compile(&source).map_err(|diagnostics| report::render(&diagnostics))
+    protocol::compile(&source).map_err(|diagnostics| report::render(&diagnostics))
 }
 
 fn search_breadth_first(spec: &SearchSpec<'_>, states: usize, threads: usize) -> Finding {

@@ -2,16 +2,16 @@
 //! searches find it, as they would in an author's build.
 
 use crate::checker::paxos::parse_protocol;
+use diagnostic::{Diagnostics, Severity};
+use protocol::ablation::without_labelled_lines;
+use protocol::program::Program;
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use std::sync::Arc;
 use std::time::Instant;
 use support::suite::quick_or_full;
-use synod::diagnostic::{Diagnostics, Severity};
-use synod::protocol::ablation::without_labelled_lines;
-use synod::protocol::program::Program;
-use synod::verify::cache::ResultCache;
-use synod::verify::{SearchMode, verify};
+use verify::cache::ResultCache;
+use verify::{SearchMode, verify};
 
 /// The name of a mutant, and the text replacements that create it.
 type Mutant = (&'static str, &'static [(&'static str, &'static str)]);

@@ -1,25 +1,25 @@
 //! Model-checks the protocols of the shipped deck, and provides search helpers for other tests.
 
+use checker::breadth_first;
+use checker::compiled::{CompiledExpr, WordState, encode_value_as_word};
+use checker::counterexample;
+use checker::finding::{Finding, Violation};
+use checker::random_walk;
+use checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
+use diagnostic::{Diagnostics, Source, report};
+use protocol::cluster::Cluster;
+use protocol::program::{Claim, Program, RoleId};
+use protocol::value::{ActorId, Value};
+use simulation::claims;
+use simulation::fault::Fault;
+use simulation::moves::Move;
+use simulation::rng::SeededRng;
+use simulation::settle::Drive;
+use simulation::world::{Rules, Step, World};
 use std::ops::ControlFlow;
 use std::path::Path;
-use synod::checker::breadth_first;
-use synod::checker::compiled::{CompiledExpr, WordState, encode_value_as_word};
-use synod::checker::counterexample;
-use synod::checker::finding::{Finding, Violation};
-use synod::checker::random_walk;
-use synod::checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
-use synod::diagnostic::{Diagnostics, Source, report};
-use synod::protocol::cluster::Cluster;
-use synod::protocol::program::{Claim, Program, RoleId};
-use synod::protocol::value::{ActorId, Value};
-use synod::simulation::claims;
-use synod::simulation::fault::Fault;
-use synod::simulation::moves::Move;
-use synod::simulation::rng::SeededRng;
-use synod::simulation::settle::Drive;
-use synod::simulation::world::{Rules, Step, World};
 use synod::site::{self, Inputs, Progress};
-use synod::verify::session::SearchEvent;
+use verify::session::SearchEvent;
 
 /// A search of Paxos. `cast` has the numbers of clients, proposers, acceptors and learners.
 #[derive(Clone, Copy, Debug)]
@@ -138,7 +138,7 @@ impl PaxosSearch {
 pub fn parse_protocol(text: &str) -> Program {
     let mut diagnostics = Diagnostics::new();
     let source = Source::from_bytes("paxos.protocol", text.as_bytes(), &mut diagnostics);
-    let program = synod::protocol::compile(&source);
+    let program = protocol::compile(&source);
     program.unwrap_or_else(|diagnostics| panic!("{}", report::render(&diagnostics)))
 }
 

@@ -4,6 +4,9 @@
 
 use crate::checker::paxos::parse_protocol;
 use crate::course::lessons::read_clean_content;
+use diagnostic::{Diagnostics, report};
+use protocol::ablation::without_labelled_lines;
+use protocol::program::Program;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 use std::path::Path;
@@ -11,12 +14,9 @@ use std::sync::Arc;
 use support::deck::make_inputs;
 use support::files::read_files_recursively;
 use support::suite::sample;
-use synod::diagnostic::{Diagnostics, report};
-use synod::protocol::ablation::without_labelled_lines;
-use synod::protocol::program::Program;
 use synod::site::Inputs;
-use synod::verify::cache::ResultCache;
-use synod::verify::{SearchMode, verify};
+use verify::cache::ResultCache;
+use verify::{SearchMode, verify};
 
 /// The name of each deck, and the maximum number of lines of its protocol.
 const DECKS: [(&str, usize); 22] = [

@@ -2,22 +2,22 @@
 //! runs, and warnings about claims that no search checks.
 
 use crate::checker::paxos::parse_protocol;
+use checker::breadth_first;
+use checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
+use checker::timed;
+use protocol::cluster::Cluster;
+use simulation::claims;
+use simulation::fault::Fault;
+use simulation::settle::Drive;
+use simulation::timeline::Event;
+use simulation::world::{Rules, Step, World};
 use std::ops::ControlFlow;
 use support::binary::synod_binary;
 use support::deck::{HEADER, make_inputs, try_build};
 use support::reference_runs::FORKS;
 use support::watch_process::WatchProcess;
-use synod::checker::breadth_first;
-use synod::checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
-use synod::checker::timed;
-use synod::protocol::cluster::Cluster;
-use synod::simulation::claims;
-use synod::simulation::fault::Fault;
-use synod::simulation::settle::Drive;
-use synod::simulation::timeline::Event;
-use synod::simulation::world::{Rules, Step, World};
 use synod::site::{self, Inputs, Progress, Site};
-use synod::verify::session::SearchEvent;
+use verify::session::SearchEvent;
 
 /// Returns a deck with one slide, whose scene plays `protocol` and has the keys in `scene`.
 fn deck_with_scene(protocol: &str, scene: &str) -> Inputs {
@@ -339,7 +339,7 @@ fn a_search_reports_progress_while_it_checks_expensive_claims() {
                 ControlFlow::Continue(())
             }
         };
-        let mut found = synod::diagnostic::Diagnostics::new();
+        let mut found = diagnostic::Diagnostics::new();
         let content = site::load_content(&deck, &mut on_progress, &mut found);
         assert_eq!((n_reports, content.n_postponed), (4, 1), "{search}");
     }

@@ -2,24 +2,24 @@
 //! the searches in its last lines, and violates a claim if any of its labelled lines is left out.
 
 use crate::checker::paxos::parse_protocol;
+use checker::breadth_first;
+use checker::finding::{Finding, Violation};
+use checker::random_walk;
+use checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
+use checker::timed;
+use diagnostic::{Diagnostics, report};
+use protocol::ablation::{retain_claims, without_labelled_lines};
+use protocol::ast::Runs;
+use protocol::claim::ClaimKind;
+use protocol::cluster::Cluster;
+use protocol::program::{Claim, Program};
+use scene::play::Play;
+use simulation::moves::{self, Move};
+use simulation::settle::Drive;
+use simulation::world::{Rules, World};
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 use support::deck::{HEADER, make_inputs, try_build};
-use synod::checker::breadth_first;
-use synod::checker::finding::{Finding, Violation};
-use synod::checker::random_walk;
-use synod::checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
-use synod::checker::timed;
-use synod::diagnostic::{Diagnostics, report};
-use synod::protocol::ablation::{retain_claims, without_labelled_lines};
-use synod::protocol::ast::Runs;
-use synod::protocol::claim::ClaimKind;
-use synod::protocol::cluster::Cluster;
-use synod::protocol::program::{Claim, Program};
-use synod::scene::play::Play;
-use synod::simulation::moves::{self, Move};
-use synod::simulation::settle::Drive;
-use synod::simulation::world::{Rules, World};
 use synod::site::{self, content::Content};
 
 /// The name, the source and the maximum number of lines (without comments) of each protocol.

@@ -1,24 +1,24 @@
 //! Regression tests for the checker: small protocols for which a search once gave a wrong verdict.
 
 use crate::checker::paxos::parse_protocol;
+use checker::breadth_first;
+use checker::counterexample;
+use checker::finding::{Finding, Violation};
+use checker::random_walk;
+use checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
+use diagnostic::{Diagnostics, report};
+use protocol::cluster::Cluster;
+use protocol::evaluate::ActionChoice;
+use protocol::program::{ClaimId, Program};
+use protocol::value::{ActorId, Value};
+use simulation::claims;
+use simulation::fault::Fault;
+use simulation::moves;
+use simulation::settle::Drive;
+use simulation::world::{Rules, Step, World};
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 use support::deck::{HEADER, make_inputs, paxos_without_searches};
-use synod::checker::breadth_first;
-use synod::checker::counterexample;
-use synod::checker::finding::{Finding, Violation};
-use synod::checker::random_walk;
-use synod::checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
-use synod::diagnostic::{Diagnostics, report};
-use synod::protocol::cluster::Cluster;
-use synod::protocol::evaluate::ActionChoice;
-use synod::protocol::program::{ClaimId, Program};
-use synod::protocol::value::{ActorId, Value};
-use synod::simulation::claims;
-use synod::simulation::fault::Fault;
-use synod::simulation::moves;
-use synod::simulation::settle::Drive;
-use synod::simulation::world::{Rules, Step, World};
 use synod::site::{self, content::Content};
 
 const BOUNDS: ResourceLimits = ResourceLimits {
@@ -655,7 +655,7 @@ goal first
     some d in desks: count(d.heard) = 1
 ";
     let call = Step::Do(ActorId(0), ActionChoice::without_parameter(0));
-    let id = synod::simulation::world::EnvelopeId;
+    let id = simulation::world::EnvelopeId;
     let before = [call, call, Step::Deliver(id(1)), Step::Deliver(id(0))];
     let waiting = SearchCase {
         faults: NO_FAULTS,

@@ -1,6 +1,7 @@
 //! Runs many builds into one folder at once and kills some of them. The next build must produce a
 //! complete deck, and the user's own files must survive.
 
+use simulation::rng::SeededRng;
 use std::fs;
 use std::path::Path;
 use std::process::Stdio;
@@ -8,7 +9,6 @@ use std::thread::sleep;
 use std::time::Duration;
 use support::command::{stdout_and_stderr, synod_command};
 use support::deck::HEADER;
-use synod::simulation::rng::SeededRng;
 use tempfile::TempDir;
 
 const THREADS: u32 = 4;

@@ -1,11 +1,11 @@
 //! Tests that notes, hidden slides, solutions and withdrawn pages are not published.
 
+use generator::archive::{self, Files};
 use std::fs;
 use std::path::Path;
 use support::command::{contains_bytes, run_synod, stdout_and_stderr};
 use support::files::read_files_recursively;
 use support::watch_process::WatchProcess;
-use synod::archive::{self, Files};
 use tempfile::TempDir;
 
 const TALK: &str = "title\tsubtitle\tnotes\nOne\tFirst\tSECRET note\nTwo\tSecond\t\n";

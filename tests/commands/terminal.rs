@@ -1,9 +1,9 @@
 //! Output to the terminal contains our own colours, but no escape sequences from untrusted text.
 
+use diagnostic::{Diagnostics, report};
 use std::fs;
 use support::command::{create_temp_deck, run_synod, stdout_and_stderr, synod_command};
 use support::deck::{HEADER, make_inputs};
-use synod::diagnostic::{Diagnostics, report};
 
 /// Clears the screen, renames the window, moves the cursor back, and reverses the direction of
 /// text.

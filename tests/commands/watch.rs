@@ -542,7 +542,7 @@ fn an_interrupt_ends_it_cleanly() {
 /// Whatever was edited before, pages and messages are those of a fresh build.
 #[test]
 fn a_watch_says_what_a_fresh_build_says() {
-    const LOCK: &str = include_str!("../../crates/workspace/src/starter/lock.protocol");
+    const LOCK: &str = include_str!("../../crates/edit/editor/src/starter/lock.protocol");
     const FOUND: &str = "[scene.one]\nslides = [1]\nprotocol = \"lock\"\n\
         cast = { client = 2, server = 1 }\nwithout = [\"free\"]\nfind = \"one_at_a_time\"\n\
         guess = [{ say = \"One\", when = \"one_at_a_time\" }, \

@@ -1,7 +1,10 @@
 //! Tests backward compatibility. Each folder in `tests/kept/` is a frozen deck that every later
 //! version must build, with the same text and the same runs. `tests/kept/README.md` has the rules.
 
+use diagnostic::{Diagnostic, Diagnostics, report};
 use expect_test::expect_file;
+use generator::page::templates::built_in;
+use generator::site::read::templates::merge_with_built_in_templates;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs;
@@ -12,12 +15,9 @@ use std::process::{Command, Stdio};
 use support::command::{stdout_and_stderr, synod_command};
 use support::deck::{build_or_panic, make_inputs};
 use support::files::read_files_recursively;
-use synod::diagnostic::{Diagnostic, Diagnostics, report};
-use synod::page::templates::built_in;
-use synod::site::read::templates::merge_with_built_in_templates;
 use synod::site::{self, BuildOptions, Inputs, Site};
-use synod::verify::SearchMode;
 use tempfile::TempDir;
+use verify::SearchMode;
 
 /// Returns the name and the folder of each frozen deck.
 fn list_frozen_decks() -> Vec<(String, PathBuf)> {

@@ -1,8 +1,8 @@
 //! A program that uses only the documented items of `synod-lib` compiles and runs.
 
+use diagnostic::help::Suggestion;
+use diagnostic::{Diagnostics, Severity, Span, has_errors, report};
 use std::ops::ControlFlow;
-use synod::diagnostic::help::Suggestion;
-use synod::diagnostic::{Diagnostics, Severity, Span, has_errors, report};
 use synod::site::{
     self, BuildOptions, Contents, Folder, Inputs, Progress, ProgressCallback, SearchEvent,
     SearchMode, Site,

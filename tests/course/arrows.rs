@@ -1,12 +1,12 @@
 //! Tests that no picture of the course leaves out a message which changes what its arrows mean.
 
 use crate::course::lessons::{deck_folders, shared_content};
-use synod::scene::appearance::flight::{Flight, Weight};
-use synod::scene::picture::frames::beats::{PlayedEvent, play_events};
-use synod::scene::picture::frames::key_frames::{build_key_frames, envelope_to_flight};
-use synod::scene::{Scene, View};
-use synod::simulation::fault::Fault;
-use synod::simulation::world::{EnvelopeId, Step, World};
+use scene::appearance::flight::{Flight, Weight};
+use scene::picture::frames::beats::{PlayedEvent, play_events};
+use scene::picture::frames::key_frames::{build_key_frames, envelope_to_flight};
+use scene::{Scene, View};
+use simulation::fault::Fault;
+use simulation::world::{EnvelopeId, Step, World};
 
 /// The picture at the end of a sentence, and the state that it stands for.
 struct StepEnd<'a> {

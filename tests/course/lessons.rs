@@ -2,29 +2,29 @@
 
 use crate::checker::paxos::parse_protocol;
 use crate::pages::markup::{bank_deck, read_deck};
+use diagnostic::{Diagnostics, report};
+use generator::page::course::series::Series;
+use generator::page::slide::fit::text_height;
+use generator::site::content::Content;
+use protocol::ablation::without_labelled_lines;
+use protocol::claim::ClaimKind;
+use scene::play::Play;
+use scene::run::Run;
+use simulation::claims;
 use std::collections::BTreeMap;
 use std::fs;
 use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock, OnceLock};
+use story::Until;
 use support::command::{create_temp_deck, run_synod, stdout_and_stderr};
 use support::files::{list_folder, read_files_recursively};
 use support::suite::sample;
-use synod::diagnostic::{Diagnostics, report};
-use synod::page::course::series::Series;
-use synod::page::slide::fit::text_height;
-use synod::protocol::ablation::without_labelled_lines;
-use synod::protocol::claim::ClaimKind;
-use synod::scene::play::Play;
-use synod::scene::run::Run;
-use synod::simulation::claims;
-use synod::site::content::Content;
 use synod::site::{self, BuildOptions, Inputs};
-use synod::story::Until;
-use synod::verify::authoring::accept::find_outdated_sentences;
-use synod::verify::cache::ResultCache;
-use synod::verify::{SearchMode, verify};
 use tempfile::TempDir;
+use verify::authoring::accept::find_outdated_sentences;
+use verify::cache::ResultCache;
+use verify::{SearchMode, verify};
 
 /// The minimum number of slides in a lesson.
 const SLIDES_MIN: usize = 8;

@@ -8,7 +8,7 @@ use std::ops::ControlFlow;
 use std::sync::Arc;
 use support::deck::build_or_panic;
 use synod::site::{self, Inputs, SceneCache};
-use synod::verify::SearchMode;
+use verify::SearchMode;
 
 #[test]
 fn a_rebuild_equals_a_fresh_build_after_random_edits() {

@@ -1,13 +1,13 @@
 //! Tests the course file, and the pages to read and to search.
 
 use crate::course::lessons::lesson_folders;
+use diagnostic::{Diagnostics, Source};
+use generator::archive;
+use generator::site::course::parse_course;
 use std::fs;
 use std::path::Path;
 use support::command::{create_temp_deck, run_synod, stdout_and_stderr};
 use support::deck::{build_or_panic, make_inputs, page_html};
-use synod::archive;
-use synod::diagnostic::{Diagnostics, Source};
-use synod::site::course::parse_course;
 use tempfile::TempDir;
 
 const COURSE: &str = "title = \"A course\"

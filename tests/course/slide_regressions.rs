@@ -3,19 +3,19 @@
 
 use crate::course::lessons::{read_clean_content, shared_content};
 use crate::pages::markup::bank_deck;
+use protocol::claim::ClaimKind;
+use protocol::format;
+use scene::Scene;
+use scene::picture::describe;
+use scene::play::Play;
+use scene::play::{link, verdict};
+use scene::run::Run;
+use simulation::claims;
+use simulation::fault::Fault;
+use simulation::timeline::{self, Click, ClickAction, Timeline, Until};
+use simulation::world::World;
 use support::deck::{build_or_panic, make_inputs};
 use support::reference_runs::{self, parse_deck_scenes};
-use synod::protocol::claim::ClaimKind;
-use synod::protocol::format;
-use synod::scene::Scene;
-use synod::scene::picture::describe;
-use synod::scene::play::Play;
-use synod::scene::play::{link, verdict};
-use synod::scene::run::Run;
-use synod::simulation::claims;
-use synod::simulation::fault::Fault;
-use synod::simulation::timeline::{self, Click, ClickAction, Timeline, Until};
-use synod::simulation::world::World;
 
 /// Returns the run of the scene on a slide.
 fn find_run_of_slide<'s>(scenes: impl IntoIterator<Item = &'s Scene>, slide: u32) -> &'s Run {

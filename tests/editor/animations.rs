@@ -4,11 +4,11 @@ use crate::course::lessons::{lesson_folders, read_clean_content};
 use crate::editor::cells::{read_all, read_slide, refuse, save};
 use crate::editor::requests::{first_problem, make_workspace, respond};
 use crate::pages::markup::{bank_deck, read_deck};
+use editor::Workspace;
+use editor::starter::{Lesson, lessons_from_files};
+use scene::schema::SceneKey;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use synod::scene::schema::SceneKey;
-use synod::workspace::Workspace;
-use synod::workspace::starter::{Lesson, lessons_from_files};
 
 const FILE: &str = "protocols/ask.protocol";
 const PROTOCOL: &str = r#"limit tries = 1

@@ -1,9 +1,9 @@
 //! Edits the cells of slides as the editor does while somebody types, and undoes that.
 
 use crate::editor::requests::{first_problem, make_workspace, respond, sample_files};
+use editor::Workspace;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use synod::workspace::Workspace;
 
 /// Returns the texts of all files.
 pub fn read_all(workspace: &Workspace) -> BTreeMap<String, String> {

@@ -2,12 +2,12 @@
 
 use crate::editor::cells::{read_all, refuse, save};
 use crate::editor::requests::{make_workspace, respond};
+use editor::Workspace;
+use scene::schema::SceneKey;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fs;
 use support::browser::decks::repository_root;
-use synod::scene::schema::SceneKey;
-use synod::workspace::Workspace;
 
 /// Forms that the manual describes without an example, and some that no control knows.
 const OTHER_FORMS: &str = r#"
@@ -143,8 +143,8 @@ fn every_form_of_every_key_is_shown_and_survives_an_edit() {
 
 /// Sends a value back with one more entry, and expects that nothing else has been written.
 fn assert_survives(file: &str, key: &Value) {
-    use synod::diagnostic::Source;
-    use synod::table::toml_patch::edit_to_set_key;
+    use diagnostic::Source;
+    use patch::toml_patch::edit_to_set_key;
 
     let mut value = key["value"].clone();
     for table in ["/entries", "/0"] {

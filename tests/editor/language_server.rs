@@ -4,11 +4,13 @@
 //! server says is compared with the types of the protocol.
 
 use crate::language::fuzz_protocols::mutate_protocol;
+use editor::ide::code::{CodeRequest, answer_code_editor_request};
 use gen_lsp_types as lsp;
 use lsp_server::{Message, Notification, Request, Response};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
+use simulation::rng::SeededRng;
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::BufReader;
@@ -20,8 +22,6 @@ use support::command::synod_command;
 use support::files::copy_folder;
 use support::suite::quick_or_full;
 use support::watch_process::TIMEOUT;
-use synod::simulation::rng::SeededRng;
-use synod::workspace::ide::code::{CodeRequest, answer_code_editor_request};
 use tempfile::TempDir;
 use url::Url;
 
@@ -752,8 +752,8 @@ fn names_are_found_in_protocols_that_cannot_be_read() {
             include_str!("../kept/bank/content/protocols/paxos.protocol"),
             &mut chance,
         );
-        let source = synod::diagnostic::Source::from_bytes("p", text.as_bytes(), &mut Vec::new());
-        found += synod::protocol::resolve_names(&source).len();
+        let source = diagnostic::Source::from_bytes("p", text.as_bytes(), &mut Vec::new());
+        found += protocol::resolve_names(&source).len();
     }
     assert!(found > 100 * n_cases as usize, "{found}");
 }

@@ -3,21 +3,21 @@
 use crate::course::lessons::{deck_folders, lesson_folders, shared_content};
 use crate::editor::requests::respond;
 use crate::pages::markup::read_deck;
+use diagnostic::Source;
+use editor::Workspace;
+use editor::edit::claims::{ConditionPurpose, suggest_conditions_for_values};
+use protocol::claim::ClaimKind;
+use protocol::compile_conditions;
+use protocol::program::Claim;
+use scene::answer::RightIf;
+use scene::play::Play;
+use scene::play::verdict::registers_deciding_claim;
+use scene::run::random_runs::{RUNS, visit_worlds_of_random_run};
 use serde_json::json;
+use simulation::claims::condition_holds_in_world;
+use simulation::rng::SeededRng;
+use simulation::world::World;
 use std::collections::{BTreeMap, BTreeSet};
-use synod::diagnostic::Source;
-use synod::protocol::claim::ClaimKind;
-use synod::protocol::compile_conditions;
-use synod::protocol::program::Claim;
-use synod::scene::answer::RightIf;
-use synod::scene::play::Play;
-use synod::scene::play::verdict::registers_deciding_claim;
-use synod::scene::run::random_runs::{RUNS, visit_worlds_of_random_run};
-use synod::simulation::claims::condition_holds_in_world;
-use synod::simulation::rng::SeededRng;
-use synod::simulation::world::World;
-use synod::workspace::Workspace;
-use synod::workspace::edit::claims::{ConditionPurpose, suggest_conditions_for_values};
 
 /// The maximum number of reachable worlds in which conditions are compared.
 const WORLDS_MAX: usize = 100;

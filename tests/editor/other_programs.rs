@@ -3,8 +3,8 @@
 use crate::editor::cells::{read_all, read_slide, refuse, save};
 use crate::editor::requests::{first_problem, make_workspace, respond, sample_files};
 use crate::tables::spreadsheets::{build_xlsx, row_xml};
+use editor::Workspace;
 use serde_json::{Value, json};
-use synod::workspace::Workspace;
 
 /// Rows are separated by `/`, and cells by `,`.
 pub const ROWS: &str = "title,subtitle/One,a/Two,b/Three,c/Four,d";

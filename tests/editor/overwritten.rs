@@ -6,11 +6,11 @@ use crate::editor::other_programs::{
     save_rows,
 };
 use crate::editor::requests::{make_workspace, sample_files};
+use editor::Workspace;
 use serde_json::{Value, json};
+use simulation::rng::SeededRng;
 use std::collections::BTreeSet;
 use support::suite::quick_or_full;
-use synod::simulation::rng::SeededRng;
-use synod::workspace::Workspace;
 
 const TABLE: &str = "slides.tsv";
 

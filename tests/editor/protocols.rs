@@ -3,8 +3,8 @@
 
 use crate::editor::cells::{read_all, read_slide, refuse, save};
 use crate::editor::requests::{first_problem, make_workspace, respond};
+use editor::Workspace;
 use serde_json::{Value, json};
-use synod::workspace::Workspace;
 
 const FILE: &str = "protocols/store.protocol";
 const STORE: &str = include_str!("../kept/rules/content/protocols/store.protocol");

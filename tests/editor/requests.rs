@@ -1,6 +1,9 @@
 //! Edits decks through the requests of the editor, in `synod watch` and in memory.
 
+use diagnostic::{Diagnostics, report};
+use editor::Workspace;
 use serde_json::{Value, json};
+use simulation::rng::SeededRng;
 use std::collections::BTreeSet;
 use std::fs;
 use std::ops::ControlFlow;
@@ -9,10 +12,7 @@ use support::command::create_temp_deck;
 use support::deck::make_inputs;
 use support::suite::quick_or_full;
 use support::watch_process::WatchProcess;
-use synod::diagnostic::{Diagnostics, report};
-use synod::simulation::rng::SeededRng;
 use synod::site::{self, Inputs};
-use synod::workspace::Workspace;
 
 /// Returns the response of a workspace whose files are only in memory.
 pub fn respond(workspace: &mut Workspace, request: &Value) -> Value {

@@ -1,12 +1,12 @@
 //! Tests the import of Markdown decks from Marp, Slidev, Quarto, remark and reveal.js.
 
 use expect_test::{ExpectFile, expect_file};
+use lecture::markdown::ImportedDeck;
 use std::collections::BTreeMap;
 use std::fs;
 use support::command::{run_synod, stdout_and_stderr};
 use support::deck::try_build;
 use support::suite::quick_or_full;
-use synod::import::markdown::ImportedDeck;
 use synod::site::Inputs;
 use tempfile::TempDir;
 
@@ -355,7 +355,7 @@ fn import_markdown(
     bytes: &[u8],
     read_file: &dyn Fn(&str) -> Option<Vec<u8>>,
 ) -> Result<ImportedDeck, String> {
-    synod::import::markdown::import_markdown(name, bytes, read_file, &|_| Vec::new())
+    lecture::markdown::import_markdown(name, bytes, read_file, &|_| Vec::new())
 }
 
 fn try_import(name: &str, text: &str) -> Result<ImportedDeck, String> {

@@ -1,5 +1,6 @@
 //! Tests `synod trace`, which turns traces from TLC, Apalache and Quint into slides.
 
+use diagnostic::Diagnostics;
 use expect_test::{Expect, expect};
 use std::fmt::Write;
 use std::fs;
@@ -8,10 +9,9 @@ use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 use support::binary::synod_binary;
 use support::command::{run_synod, stdout_and_stderr};
-use synod::diagnostic::Diagnostics;
-use synod::trace::settings::TraceSettings;
-use synod::trace::{self, read};
 use tempfile::TempDir;
+use trace::settings::TraceSettings;
+use trace::{self, read};
 
 /// Two customers buy the same seat: an answer is on its way while a server crashes.
 const SEAT: &str = r#"TLC2 Version 2.19

@@ -1,12 +1,12 @@
 //! Checks the table of built-in functions against the places that the compiler cannot see: the
 //! player and the language reference. `highlighting.rs` does the same for the grammar for editors.
 
+use diagnostic::Source;
+use editor::ide::language_page::LANGUAGE_PAGE;
+use protocol::builtin::{BUILTINS, Signature, builtin_names};
+use protocol::program::Function;
 use std::fs;
 use std::path::Path;
-use synod::diagnostic::Source;
-use synod::protocol::builtin::{BUILTINS, Signature, builtin_names};
-use synod::protocol::program::Function;
-use synod::workspace::ide::hover_docs::LANGUAGE_PAGE;
 
 /// Returns whether `text` calls the function `name`, and not one whose name only ends like it.
 fn has_call(text: &str, name: &str) -> bool {
@@ -90,7 +90,7 @@ fn a_role_takes_precedence_over_a_function_of_the_same_name() {
         let text = format!(
             "role {name}\n    peer = none\n    action pick by hand\n        peer = {name}(1)\n"
         );
-        let program = synod::protocol::compile(&Source::new("test.protocol", text));
+        let program = protocol::compile(&Source::new("test.protocol", text));
         assert!(program.is_ok(), "{name}: {program:?}");
     }
 }

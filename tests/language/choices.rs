@@ -2,15 +2,15 @@
 //! `any of`.
 
 use crate::checker::paxos::{LOSSES, parse_protocol, search_exhaustively};
+use checker::finding::Finding;
+use protocol::program::ClaimId;
+use protocol::value::ActorId;
+use scene::play::Play;
+use simulation::timeline::{ClickAction, Timeline, Until, play_run};
+use simulation::timing::Timing;
 use std::collections::BTreeSet;
 use support::reference_runs::{self, CHOICES, RANKS};
-use synod::checker::finding::Finding;
-use synod::protocol::program::ClaimId;
-use synod::protocol::value::ActorId;
-use synod::scene::play::Play;
-use synod::simulation::timeline::{ClickAction, Timeline, Until, play_run};
-use synod::simulation::timing::Timing;
-use synod::verify::authoring::transcript;
+use verify::authoring::transcript;
 
 /// An action with a parameter is equivalent to one action for each value of the parameter.
 #[test]
@@ -130,13 +130,13 @@ fn parse_test_scene(extra_toml: &str) -> Play {
 
 /// Returns the options that a reader has at node 1 after the clicks of a link.
 fn options_after_clicks(play: &Play, clicks: &str) -> Vec<ClickAction> {
-    let (_, clicks) = synod::scene::play::link::decode_run(clicks).expect("it is a run");
+    let (_, clicks) = scene::play::link::decode_run(clicks).expect("it is a run");
     let run = play_to_rest(play, &clicks);
     run.click_options(play.run_config(0), ActorId(0))
         .expect("nothing fails")
 }
 
-fn play_to_rest(scene: &Play, clicks: &[synod::simulation::timeline::Click]) -> Timeline {
+fn play_to_rest(scene: &Play, clicks: &[simulation::timeline::Click]) -> Timeline {
     play_run(scene.run_config(0), clicks, Until::Rest).expect("it can be played")
 }
 
@@ -168,11 +168,11 @@ fn an_automatic_action_picks_its_argument_at_random() {
     let busy = parse_test_scene(
         "drive = \"auto\"\nstart = [\"node 1: cast yes\", \"node 1: propose 3\"]\n",
     );
-    let (_, clicks) = synod::scene::play::link::decode_run("0/0d0-2.10d0-2").expect("it is a run");
+    let (_, clicks) = scene::play::link::decode_run("0/0d0-2.10d0-2").expect("it is a run");
     let mut shared = BTreeSet::new();
     for seed in 0..20 {
         let timing = Timing::from_seed(seed);
-        let stage = synod::simulation::timeline::RunConfig {
+        let stage = simulation::timeline::RunConfig {
             timing: &timing,
             ..busy.run_config(0)
         };

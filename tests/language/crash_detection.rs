@@ -1,17 +1,17 @@
 //! Tests `on crash of` rules, which run when another actor has crashed.
 
 use crate::checker::paxos::{BOUNDS, parse_protocol};
+use checker::breadth_first;
+use checker::finding::{Finding, Violation};
+use checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
+use protocol::ablation::without_labelled_lines;
+use protocol::cluster::Cluster;
+use protocol::program::{ClaimId, Program};
+use protocol::value::ActorId;
+use simulation::fault::Fault;
+use simulation::settle::Drive;
+use simulation::world::{Rules, Step, World};
 use std::ops::ControlFlow;
-use synod::checker::breadth_first;
-use synod::checker::finding::{Finding, Violation};
-use synod::checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
-use synod::protocol::ablation::without_labelled_lines;
-use synod::protocol::cluster::Cluster;
-use synod::protocol::program::{ClaimId, Program};
-use synod::protocol::value::ActorId;
-use synod::simulation::fault::Fault;
-use synod::simulation::settle::Drive;
-use synod::simulation::world::{Rules, Step, World};
 
 /// A protocol from a textbook that needs a perfect failure detector.
 pub const HIERARCHY: &str = include_str!("../protocols/hierarchy.protocol");

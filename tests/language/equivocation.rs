@@ -1,15 +1,15 @@
 //! Tests Byzantine actions that send a different value to each receiver.
 
 use crate::checker::paxos::{LOSSES, parse_protocol, search_exhaustively};
+use checker::finding::Violation;
+use diagnostic::{Diagnostics, Source, report};
+use protocol::value::ActorId;
+use scene::play::Play;
+use scene::play::link;
+use simulation::timeline::{ClickAction, Until, play_run};
 use std::collections::BTreeSet;
 use support::reference_runs::{self, GENERALS};
-use synod::checker::finding::Violation;
-use synod::diagnostic::{Diagnostics, Source, report};
-use synod::protocol::value::ActorId;
-use synod::scene::play::Play;
-use synod::scene::play::link;
-use synod::simulation::timeline::{ClickAction, Until, play_run};
-use synod::verify::authoring::transcript;
+use verify::authoring::transcript;
 
 #[test]
 fn three_generals_cannot_agree_if_one_is_a_traitor_but_four_can() {
@@ -158,7 +158,7 @@ fn an_unsupported_use_of_any_of_gets_a_hint() {
         let mut found = Diagnostics::new();
         let source =
             Source::from_bytes("a.protocol", format!("{text}{more}").as_bytes(), &mut found);
-        let found = synod::protocol::compile(&source).expect_err("it has a mistake");
+        let found = protocol::compile(&source).expect_err("it has a mistake");
         let messages = report::render(&found);
         assert!(messages.contains(expected_hint), "{rule}: {messages}");
     }

@@ -4,22 +4,22 @@
 //! `SYNOD_NONSENSE=10000000 cargo test --release fuzz_protocols` tries that many texts. A normal
 //! test run tries a few thousand, always the same ones.
 
+use checker::breadth_first;
+use checker::random_walk;
+use checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
+use diagnostic::{Diagnostics, Source};
+use protocol;
+use protocol::cluster::Cluster;
+use protocol::program::Program;
+use simulation::fault::Fault;
+use simulation::rng::SeededRng;
+use simulation::settle::Drive;
+use simulation::timeline::{Click, ClickAction, RunConfig, Until, play_run};
+use simulation::timing::Timing;
+use simulation::world::{Rules, World};
 use std::ops::ControlFlow;
 use std::sync::Arc;
 use support::suite::quick_or_full;
-use synod::checker::breadth_first;
-use synod::checker::random_walk;
-use synod::checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
-use synod::diagnostic::{Diagnostics, Source};
-use synod::protocol;
-use synod::protocol::cluster::Cluster;
-use synod::protocol::program::Program;
-use synod::simulation::fault::Fault;
-use synod::simulation::rng::SeededRng;
-use synod::simulation::settle::Drive;
-use synod::simulation::timeline::{Click, ClickAction, RunConfig, Until, play_run};
-use synod::simulation::timing::Timing;
-use synod::simulation::world::{Rules, World};
 
 pub const BASE_PROTOCOLS: [&str; 4] = [
     include_str!("../kept/bank/content/protocols/single.protocol"),
@@ -125,7 +125,7 @@ fn play_and_search(program: &Program, rng: &mut SeededRng) {
     let size = u32::from(cluster.actor_count());
     let clicks: Vec<Click> = (0..12)
         .map(|index| {
-            let actor = synod::protocol::value::ActorId(rng.next_below(size) as u8);
+            let actor = protocol::value::ActorId(rng.next_below(size) as u8);
             let act = match rng.next_below(6) {
                 0 => ClickAction::ActorFault(Fault::Kill, actor),
                 1 => ClickAction::ActorFault(Fault::Restart, actor),

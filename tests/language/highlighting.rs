@@ -1,19 +1,17 @@
 //! Checks that protocols get the same syntax highlighting on slides, in captions and in editors.
 //!
-//! Slides and `synod lsp` use [`synod::protocol::highlight`]. Until the language server has
+//! Slides and `synod lsp` use [`protocol::highlight`]. Until the language server has
 //! started, editors use a TextMate grammar, which is generated here from the same keyword lists.
 //! `editors/vscode/test/colours.test.mjs` compares its result with `tests/golden/colours.json`.
 
+use diagnostic::Source;
+use editor::ide::language_page::LANGUAGE_PAGE;
 use expect_test::expect_file;
+use protocol::ast::STATEMENT_KEYWORDS;
+use protocol::builtin::builtin_names;
+use protocol::highlight::{KEYWORDS, TOP_LEVEL_KEYWORDS, UNCOLOURED_KEYWORDS, highlight_line};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
-use synod::diagnostic::Source;
-use synod::protocol::ast::STATEMENT_KEYWORDS;
-use synod::protocol::builtin::builtin_names;
-use synod::protocol::highlight::{
-    KEYWORDS, TOP_LEVEL_KEYWORDS, UNCOLOURED_KEYWORDS, highlight_line,
-};
-use synod::workspace::ide::hover_docs::LANGUAGE_PAGE;
 
 fn repository_root() -> PathBuf {
     PathBuf::from(env!("SYNOD_ROOT"))
@@ -85,10 +83,10 @@ fn the_highlighter_knows_every_keyword_of_the_grammar_and_the_parser() {
     // The grammar puts its terminals in quotes, so they are every second piece.
     let in_grammar = grammar.split('"').skip(1).step_by(2);
     let parser = [
-        include_str!("../../crates/protocol/src/parse/mod.rs"),
-        include_str!("../../crates/protocol/src/parse/claims.rs"),
-        include_str!("../../crates/protocol/src/parse/rule.rs"),
-        include_str!("../../crates/protocol/src/parse/expression.rs"),
+        include_str!("../../crates/core/protocol/src/parse/mod.rs"),
+        include_str!("../../crates/core/protocol/src/parse/claims.rs"),
+        include_str!("../../crates/core/protocol/src/parse/rule.rs"),
+        include_str!("../../crates/core/protocol/src/parse/expression.rs"),
     ];
     let in_parser = parser.iter().flat_map(|code| code.split("word(\"").skip(1));
     let in_parser = in_parser.filter_map(|code| code.split('"').next());
@@ -98,7 +96,7 @@ fn the_highlighter_knows_every_keyword_of_the_grammar_and_the_parser() {
     for word in words {
         assert!(
             known.contains(&word),
-            "`{word}` is missing in crates/protocol/src/highlight.rs"
+            "`{word}` is missing in crates/core/protocol/src/highlight.rs"
         );
     }
 }

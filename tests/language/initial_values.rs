@@ -1,15 +1,15 @@
 //! Tests registers whose initial value is one of several (`any of`), in searches and in scenes.
 
 use crate::checker::paxos::{LOSSES, parse_protocol, search_exhaustively};
+use protocol::format;
+use protocol::value::ActorId;
+use scene::play::Play;
+use scene::play::link;
+use simulation::moves::Move;
+use simulation::timeline::{Until, play_run};
 use std::collections::BTreeSet;
 use support::reference_runs::{self, INITIAL_VALUES};
-use synod::protocol::format;
-use synod::protocol::value::ActorId;
-use synod::scene::play::Play;
-use synod::scene::play::link;
-use synod::simulation::moves::Move;
-use synod::simulation::timeline::{Until, play_run};
-use synod::verify::authoring::transcript;
+use verify::authoring::transcript;
 
 #[test]
 fn a_search_tries_every_initial_value() {

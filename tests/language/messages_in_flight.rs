@@ -1,11 +1,11 @@
 //! Tests claims about messages in flight (`under way`).
 
 use crate::checker::paxos::{parse_protocol, search_exhaustively};
+use checker::finding::Violation;
+use checker::spec::Faults;
+use protocol::program::ClaimId;
+use simulation::moves::Move;
 use support::reference_runs::TOKENS;
-use synod::checker::finding::Violation;
-use synod::checker::spec::Faults;
-use synod::protocol::program::ClaimId;
-use synod::simulation::moves::Move;
 
 #[test]
 fn a_token_is_counted_while_it_is_under_way() {

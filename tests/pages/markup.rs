@@ -1,6 +1,10 @@
 //! Tests the generated pages: their markup, size and security, for small decks and for large ones.
 
+use diagnostic::Source;
 use expect_test::expect_file;
+use generator::page::templates::built_in;
+use protocol::program::Program;
+use protocol::{self, ablation};
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::LazyLock;
@@ -8,13 +12,9 @@ use support::deck::{
     HEADER, build_or_panic, make_inputs, page_html, paxos_without_searches, try_build,
 };
 use support::files::{bank_content, read_files_recursively};
-use synod::diagnostic::Source;
-use synod::page::templates::built_in;
-use synod::protocol::program::Program;
-use synod::protocol::{self, ablation};
 use synod::site::{BuildOptions, Folder, Inputs, Site};
-use synod::tla;
-use synod::verify::SearchMode;
+use tla;
+use verify::SearchMode;
 
 const ROOT: &str = env!("SYNOD_ROOT");
 
@@ -429,7 +429,7 @@ fn no_script_makes_markup_of_texts() {
         "createContextualFragment",
     ];
     let live = include_str!("../../web/bundles/live.js");
-    let files = synod::page::templates::built_in::template_files();
+    let files = generator::page::templates::built_in::template_files();
     let scripts = files.iter().filter(|(path, _)| path.ends_with(".js"));
     let scripts = scripts.map(|(path, source)| (path.as_str(), source.text.as_str()));
     for (path, text) in scripts.chain([("live.js", live)]) {
@@ -526,10 +526,10 @@ fn a_link_may_ask_for_what_a_reader_could_click() {
         ("0/0x0-2-0", false),
         ("0/700000a0", false),
     ] {
-        let (_, clicks) = synod::scene::play::link::decode_run(run).expect("it is a run");
+        let (_, clicks) = scene::play::link::decode_run(run).expect("it is a run");
         let allowed = clicks
             .iter()
-            .all(|click| synod::scene::play::link::is_click_allowed_for_reader(play, click));
+            .all(|click| scene::play::link::is_click_allowed_for_reader(play, click));
         assert_eq!(allowed, expected, "{run}");
     }
 }

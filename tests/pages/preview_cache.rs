@@ -2,10 +2,10 @@
 //! build. Otherwise the browser would load them twice, and show something wrong in between.
 
 use crate::pages::markup::bank_deck;
+use generator::site::preview::PreviewCache;
 use std::sync::Arc;
 use support::deck::build_or_panic;
 use support::suite::quick_or_full;
-use synod::site::preview::PreviewCache;
 use synod::site::{Inputs, SceneCache};
 
 /// Replaces a text in a file of a deck.

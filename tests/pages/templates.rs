@@ -58,7 +58,7 @@ fn a_custom_script_is_inlined_after_the_texts_that_it_uses() {
         .split_once(&format!("}};{own}</script>"))
         .expect("they end before it");
     assert!(words.contains("\"undo\":\"Undo\""), "{words}");
-    let hash = synod::page::csp::csp_hash(&format!("globalThis.words={{{words}}};{own}"));
+    let hash = generator::page::csp::csp_hash(&format!("globalThis.words={{{words}}};{own}"));
     assert!(page.contains(&hash), "its policy allows it: {page}");
     assert!(
         !page.contains("class=\"blocked\""),
@@ -146,7 +146,10 @@ fn what_browsers_would_not_load_is_a_warning() {
         ("theme/calm.css", theme),
     ]));
     let page = page_html(&site.unwrap_or_else(|| panic!("{messages}")), "index.html");
-    assert!(page.contains(&synod::page::csp::csp_hash("a()")), "{page}");
+    assert!(
+        page.contains(&generator::page::csp::csp_hash("a()")),
+        "{page}"
+    );
     for (name, place) in [
         ("logo.png", "page.html:"),
         ("a.woff2", "theme/calm.css:1:24"),

@@ -1,8 +1,8 @@
 //! Tests that a slide shows the signs that were typed, and the markup that was meant.
 
+use markup::caption::render_for_test;
+use simulation::rng::SeededRng;
 use support::deck::{make_inputs, page_html, try_build};
-use synod::deck::caption::render_for_test;
-use synod::simulation::rng::SeededRng;
 
 /// Texts that have no markup. The editor's tests read them, too.
 const TYPED: &str = include_str!("typed-signs.txt");

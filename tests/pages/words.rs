@@ -1,10 +1,10 @@
 //! Tests the built-in texts of pages, in Synod's own languages and in others.
 
+use diagnostic::{Diagnostics, Source};
+use generator::page::templates::built_in;
 use support::deck::{HEADER, make_inputs, try_build};
-use synod::diagnostic::{Diagnostics, Source};
-use synod::page::templates::built_in;
 use synod::site::Inputs;
-use synod::words::{self, Words};
+use words::{self, Words};
 
 const SCENES: &str = "[scene.one]\nslides = [1]\nprotocol = \"single\"\n\
     cast = { client = 1, server = 1 }\nfaults = [\"kill\"]\ndemo = [\"client 1\"]\n";

@@ -4,10 +4,10 @@
 use crate::course::lessons::shared_content;
 use crate::pictures::colours::make_deck;
 use crate::pictures::emphasis::COMMITTEE;
+use scene::picture::frames::key_frames::build_key_frames;
 use std::path::Path;
 use support::command::{run_synod, stdout_and_stderr};
 use support::deck::{build_or_panic, page_html, try_build};
-use synod::scene::picture::frames::key_frames::build_key_frames;
 
 /// Returns a scene with more keys, whose sentence has these callouts.
 fn committee(keys: &str, callouts: &str) -> String {

@@ -3,13 +3,13 @@
 use crate::course::lessons::{read_clean_content, shared_content};
 use crate::pages::markup::bank_deck;
 use crate::pictures::colours::{KITCHEN, kitchen, make_deck, pictures};
+use draw::layout::Layout;
+use draw::layout::viewport::{TALL, Viewport, WIDE};
+use draw::storyboard::{Storyboard, Storyboards};
+use generator::site::content::load_for_export;
+use scene::Scene;
 use std::sync::Arc;
 use support::deck::{build_or_panic, page_html, try_build};
-use synod::draw::layout::Layout;
-use synod::draw::layout::viewport::{TALL, Viewport, WIDE};
-use synod::draw::storyboard::{Storyboard, Storyboards};
-use synod::scene::Scene;
-use synod::site::content::load_for_export;
 
 /// Lays out scenes as if consecutive slides showed them.
 fn arrange_neighbours(scenes: &[Scene], viewport: Viewport) -> Vec<Arc<Layout>> {

@@ -1,16 +1,16 @@
 //! Tests the wires, arrows, brackets and verdicts of pictures with several actors in each role.
 
 use crate::pictures::colours::make_deck;
+use draw::frame::Frame;
+use draw::frame::occupied::{Line, Occupied};
+use draw::geometry::{Rect, polyline};
+use draw::layout::Layout;
+use draw::layout::viewport::{TALL, Viewport, WIDE};
+use draw::parts::drawing::Drawing;
+use draw::storyboard::Storyboard;
+use generator::site::content::load_for_export;
 use std::sync::Arc;
 use support::deck::try_build;
-use synod::draw::frame::Frame;
-use synod::draw::frame::occupied::{Line, Occupied};
-use synod::draw::geometry::{Rect, polyline};
-use synod::draw::layout::Layout;
-use synod::draw::layout::viewport::{TALL, Viewport, WIDE};
-use synod::draw::parts::drawing::Drawing;
-use synod::draw::storyboard::Storyboard;
-use synod::site::content::load_for_export;
 
 /// Voters answer a chair, who tells the clerks. A clerk that is clicked disagrees, and asks again.
 const VOTE: &str = "role chair\n    votes = {}  \"votes {count(votes)}/2\"\n    \

@@ -1,12 +1,12 @@
 //! Tests the colours of values: which word gets which, what fills an actor, and that readers can
 //! tell them apart.
 
+use draw::style::theme::{contrast_ratio, parse_colour, parse_theme_colours};
+use generator::page::templates::built_in::DEFAULT_VALUE_COLOURS;
+use generator::site::animation::render_scene_animation;
+use scene::appearance::fill::Fill;
 use std::collections::{BTreeMap, BTreeSet};
 use support::deck::{build_or_panic, make_inputs, page_html, try_build};
-use synod::draw::style::theme::{contrast_ratio, parse_colour, parse_theme_colours};
-use synod::page::templates::built_in::DEFAULT_VALUE_COLOURS;
-use synod::scene::appearance::fill::Fill;
-use synod::site::animation::render_scene_animation;
 use synod::site::{Inputs, Site};
 
 /// Two guests order different dishes, and each cook makes the first that it hears about.

@@ -2,20 +2,20 @@
 
 use crate::course::lessons::{deck_folders, shared_bank_content, shared_content};
 use crate::pictures::colours::make_deck;
+use draw::frame::Frame;
+use draw::frame::occupied::{Item, ItemKind, Occupied};
+use draw::frame::placer::Layer;
+use draw::geometry::Rect;
+use draw::layout::Layout;
+use draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
+use draw::parts::drawing::Drawing;
+use draw::storyboard::{Storyboard, Storyboards};
+use generator::site::content::Content;
+use generator::site::content::load_for_export;
+use scene::cast::Actor;
+use scene::picture::frames::moment::Moment;
 use std::sync::Arc;
 use support::deck::try_build;
-use synod::draw::frame::Frame;
-use synod::draw::frame::occupied::{Item, ItemKind, Occupied};
-use synod::draw::frame::placer::Layer;
-use synod::draw::geometry::Rect;
-use synod::draw::layout::Layout;
-use synod::draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
-use synod::draw::parts::drawing::Drawing;
-use synod::draw::storyboard::{Storyboard, Storyboards};
-use synod::scene::cast::Actor;
-use synod::scene::picture::frames::moment::Moment;
-use synod::site::content::Content;
-use synod::site::content::load_for_export;
 
 /// The widest gap between a label and its bracket or pointer.
 const LINE_GAP_MAX: i32 = 8;

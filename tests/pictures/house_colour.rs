@@ -1,7 +1,7 @@
 //! Tests the key `colour` at the top of `deck.toml`.
 
+use draw::style::theme::{contrast_ratio, parse_colour, resolve_light_dark};
 use support::deck::{build_or_panic, make_inputs, page_html, try_build};
-use synod::draw::style::theme::{contrast_ratio, parse_colour, resolve_light_dark};
 use synod::site::Inputs;
 
 fn deck_with(settings: &str) -> Inputs {

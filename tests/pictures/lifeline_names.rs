@@ -1,13 +1,13 @@
 //! Tests the names on the lifelines of a sequence diagram, and the labels between them.
 
 use crate::course::lessons::shared_content;
+use draw::diagram::space_time_diagram::draw_diagram_in_page_slices;
+use draw::frame::Frame;
+use draw::layout::viewport::TALL;
+use draw::parts::drawing::Drawing;
+use draw::storyboard::Storyboard;
+use scene::picture::frames::moment::Moment;
 use support::reference_runs::parse_scenes;
-use synod::draw::diagram::space_time_diagram::draw_diagram_in_page_slices;
-use synod::draw::frame::Frame;
-use synod::draw::layout::viewport::TALL;
-use synod::draw::parts::drawing::Drawing;
-use synod::draw::storyboard::Storyboard;
-use synod::scene::picture::frames::moment::Moment;
 
 #[test]
 fn services_with_the_same_initial_have_full_names_on_their_lifelines() {

@@ -1,16 +1,16 @@
 //! Tests on random casts that every arrow joins its sender and its receiver, and nobody else.
 
+use draw::frame::wires::shift_for_reply;
+use draw::geometry::connection::smooth;
+use draw::geometry::{Point, Rect, polyline};
+use draw::layout::Layout;
+use draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
+use draw::storyboard::Storyboard;
+use scene::Picture;
+use scene::cast::Actor;
+use simulation::rng::SeededRng;
 use support::reference_runs::parse_scenes;
 use support::suite::quick_or_full;
-use synod::draw::frame::wires::shift_for_reply;
-use synod::draw::geometry::connection::smooth;
-use synod::draw::geometry::{Point, Rect, polyline};
-use synod::draw::layout::Layout;
-use synod::draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
-use synod::draw::storyboard::Storyboard;
-use synod::scene::Picture;
-use synod::scene::cast::Actor;
-use synod::simulation::rng::SeededRng;
 
 const ROLES: [&str; 8] = [
     "web",

@@ -7,7 +7,7 @@ use crate::pictures::colours::make_deck;
 use crate::pictures::emphasis::COMMITTEE;
 use support::deck::{build_or_panic, page_html, try_build};
 use synod::site::Inputs;
-use synod::verify::authoring::transcript::format_transcript;
+use verify::authoring::transcript::format_transcript;
 
 /// Returns a scene with more keys. Its first sentence has the requests, and its second the replies.
 fn committee(keys: &str, [first, second]: [&str; 2]) -> String {

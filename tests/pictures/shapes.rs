@@ -1,6 +1,10 @@
 //! Tests the layout of shapes with random casts, and that cards remain for those who need them.
 
 use crate::pictures::colours::make_deck;
+use diagnostic::{has_errors, report};
+use draw::geometry::{Rect, point};
+use draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
+use draw::storyboard::Storyboard;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
@@ -8,10 +12,6 @@ use std::ops::ControlFlow;
 use std::time::{Duration, Instant};
 use support::deck::{build_or_panic, page_html};
 use support::suite::quick_or_full;
-use synod::diagnostic::{has_errors, report};
-use synod::draw::geometry::{Rect, point};
-use synod::draw::layout::viewport::{BESIDE_PANEL, PRINT_FRAME, TALL, WIDE};
-use synod::draw::storyboard::Storyboard;
 use synod::site;
 
 const ROLES: [&str; 5] = ["client", "coordinator", "x", "replica", "learner"];

@@ -1,12 +1,12 @@
 //! Tests the pictures of services: which share a column, and what their cards show.
 
 use crate::pictures::colours::make_deck;
+use draw::geometry::polyline;
+use draw::layout::viewport::WIDE;
+use draw::storyboard::Storyboard;
+use generator::site::content::load_for_export;
+use scene::cast::RoleIndex;
 use support::deck::{build_or_panic, page_html};
-use synod::draw::geometry::polyline;
-use synod::draw::layout::viewport::WIDE;
-use synod::draw::storyboard::Storyboard;
-use synod::scene::cast::RoleIndex;
-use synod::site::content::load_for_export;
 
 /// Returns the columns of each scene, such as `a | b c`, or `lanes`.
 fn columns(protocol: &str, scenes: &str) -> Vec<String> {

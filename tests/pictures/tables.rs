@@ -2,15 +2,15 @@
 
 use crate::course::lessons::shared_content;
 use crate::pictures::colours::make_deck;
+use draw::frame::Frame;
+use draw::frame::occupied::Occupied;
+use draw::geometry::Rect;
+use draw::layout::Layout;
+use draw::layout::viewport::{TALL, Viewport, WIDE};
+use draw::parts::drawing::Drawing;
+use draw::storyboard::Storyboard;
+use generator::site::content::load_for_export;
 use std::sync::Arc;
-use synod::draw::frame::Frame;
-use synod::draw::frame::occupied::Occupied;
-use synod::draw::geometry::Rect;
-use synod::draw::layout::Layout;
-use synod::draw::layout::viewport::{TALL, Viewport, WIDE};
-use synod::draw::parts::drawing::Drawing;
-use synod::draw::storyboard::Storyboard;
-use synod::site::content::load_for_export;
 
 const PROTOCOL: &str = r#"role proposer
     serial  = number(self)  "serial"

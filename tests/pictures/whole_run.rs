@@ -2,10 +2,10 @@
 //! found, translations, and other numbers.
 
 use crate::pictures::colours::{KITCHEN, kitchen, make_deck, pictures};
+use draw::layout::viewport::WIDE;
+use draw::storyboard::Storyboard;
+use generator::site::content::load_for_export;
 use support::deck::{build_or_panic, page_html};
-use synod::draw::layout::viewport::WIDE;
-use synod::draw::storyboard::Storyboard;
-use synod::site::content::load_for_export;
 
 #[test]
 fn time_lines_on_paper_show_the_run_that_a_search_has_found() {

@@ -2,9 +2,9 @@
 
 use crate::course::lessons::shared_content;
 use crate::pictures::colours::make_deck;
+use draw::storyboard::Storyboard;
 use std::collections::BTreeSet;
 use support::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
-use synod::draw::storyboard::Storyboard;
 
 #[test]
 fn a_still_has_no_wires_across_its_arcs() {

@@ -4,8 +4,11 @@
 //! Each page is followed from top to bottom like a newcomer would, in a folder that contains our
 //! decks. CONTRIBUTING.md explains the meaning of its code blocks.
 
+use deck::columns::COLUMNS;
+use diagnostic::Diagnostics;
 use expect_test::expect_file;
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
+use scene::schema::{ProtocolUse, SceneKey, ValueType};
 use std::collections::BTreeSet;
 use std::fs;
 use std::ops::ControlFlow;
@@ -13,9 +16,6 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use support::binary::synod_binary;
 use support::files::copy_folder;
-use synod::deck::columns::COLUMNS;
-use synod::diagnostic::Diagnostics;
-use synod::scene::schema::{ProtocolUse, SceneKey, ValueType};
 use synod::site::{self, Inputs};
 use tempfile::TempDir;
 

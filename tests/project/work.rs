@@ -4,11 +4,11 @@
 //! Only the test's own thread is counted, so other tests do not interfere. `instructions.rs` covers
 //! the other threads too.
 
+use diagnostic::Diagnostics;
 use std::fs;
 use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 use support::deck::{HEADER, build_or_panic, make_inputs};
-use synod::diagnostic::Diagnostics;
 use synod::site::{self, Inputs, Site};
 
 /// The numbers of slides in the two text-only decks.

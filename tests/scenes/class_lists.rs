@@ -4,11 +4,11 @@ use crate::scenes::homework::{first_link, make_deck};
 use crate::tables::spreadsheets::{
     build_ods, build_xlsx, build_xlsx_with_formats, row_xml, zip_files,
 };
+use diagnostic::{Diagnostics, report};
+use generator::archive;
+use grade::{GradeRequest, grade_table};
+use scene::Scene;
 use std::ops::ControlFlow;
-use synod::archive;
-use synod::diagnostic::{Diagnostics, report};
-use synod::scene::Scene;
-use synod::scene::homework::grade::{GradeRequest, grade_table};
 use synod::site;
 
 /// Returns the graded table as it is written, and the messages.

@@ -1,10 +1,10 @@
 //! Checks that the search behind a `dare` terminates quickly, even if readers could play forever.
 
+use diagnostic::{Diagnostics, report};
 use std::ops::ControlFlow;
 use support::deck::{HEADER, build_or_panic, make_inputs, page_html};
-use synod::diagnostic::{Diagnostics, report};
 use synod::site::{self, Progress};
-use synod::verify::session::SearchEvent;
+use verify::session::SearchEvent;
 
 /// Readers can knock any number of times, and every knock stays in flight until they deliver it.
 const DOOR: &str = r#"

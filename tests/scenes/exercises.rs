@@ -3,16 +3,16 @@
 use crate::course::exercise_answers::{Data, variants_in};
 use crate::course::lessons::read_clean_content;
 use crate::pages::markup::read_deck;
+use diagnostic::{Diagnostics, report};
+use editor::exercise_choices::list_exercise_choices;
+use generator::site::exam::{Exam, render_exam};
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::OnceLock;
 use support::deck::{build_or_panic, make_inputs, try_build};
 use support::suite::quick_or_full;
-use synod::diagnostic::{Diagnostics, report};
 use synod::site::Inputs;
-use synod::site::exam::{Exam, render_exam};
-use synod::verify::SearchMode;
-use synod::workspace::exercise_choices::list_exercise_choices;
+use verify::SearchMode;
 
 /// A deck with each kind of exercise, and no cached results.
 fn read_exercises() -> Inputs {

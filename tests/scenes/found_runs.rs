@@ -2,15 +2,15 @@
 //! if it finds nothing.
 
 use crate::course::lessons::read_clean_content;
+use protocol::value::Value;
+use scene::schema::{ProtocolUse, SceneKey, ValueType};
 use support::deck::{
     HEADER, build_or_panic, make_inputs, page_html, paxos_without_searches, try_build,
 };
 use support::reference_runs;
 use support::suite::sample;
-use synod::protocol::value::Value;
-use synod::scene::schema::{ProtocolUse, SceneKey, ValueType};
 use synod::site::Inputs;
-use synod::verify::cache::ResultCache;
+use verify::cache::ResultCache;
 
 /// Returns a deck with one slide whose scene plays Paxos, without the protocol's large searches.
 fn paxos_deck(scene: &str) -> Inputs {
@@ -402,7 +402,7 @@ const FINDS: &str =
 /// Returns the cached search results with the runs replaced. Everything else in the cache is
 /// still valid.
 fn replace_cached_runs(checks: &str, run: &str) -> String {
-    let kept = synod::verify::cache::ResultCache::read(checks);
+    let kept = verify::cache::ResultCache::read(checks);
     let mut forged = kept.clone();
     for facts in forged.facts.values_mut() {
         assert!(!facts.run.is_empty());

@@ -2,6 +2,10 @@
 
 use crate::course::lessons::{lesson_folders, shared_content};
 use crate::pages::markup::read_deck;
+use diagnostic::{Diagnostics, report};
+use generator::site::content::Content;
+use grade::{GradeRequest, grade_table};
+use scene::Scene;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::ops::ControlFlow;
@@ -9,12 +13,8 @@ use std::path::Path;
 use support::command::{run_synod, stdout_and_stderr};
 use support::deck::{build_or_panic, make_inputs, page_html, try_build};
 use support::files::read_files_recursively;
-use synod::diagnostic::{Diagnostics, report};
-use synod::scene::Scene;
-use synod::scene::homework::grade::{GradeRequest, grade_table};
-use synod::site::content::Content;
 use synod::site::{self, Inputs};
-use synod::table::rows::Rows;
+use table::rows::Rows;
 use tempfile::TempDir;
 
 /// Links that the first version wrote. They must get the same verdicts for ever.

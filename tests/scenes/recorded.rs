@@ -2,19 +2,19 @@
 //! then finds the same run.
 
 use crate::course::lessons::{lesson_folders, shared_content};
+use diagnostic::reader::Reader;
+use protocol::value::Value;
+use scene::Scene;
+use scene::play::Play;
+use simulation::timeline::{self, Click, ClickAction, Event, Until};
+use simulation::world::Step;
+use story::RawBeat;
+use story::record::placeholder_beat;
+use story::record::{BeatScript, RecordedBeat, derive_scripts_from_recording};
+use story::solve::find_run_for_story;
 use support::reference_runs;
 use support::suite::quick_or_full;
-use synod::diagnostic::reader::Reader;
-use synod::protocol::value::Value;
-use synod::scene::Scene;
-use synod::scene::play::Play;
-use synod::simulation::timeline::{self, Click, ClickAction, Event, Until};
-use synod::simulation::world::Step;
-use synod::story::RawBeat;
-use synod::story::record::placeholder_beat;
-use synod::story::record::{BeatScript, RecordedBeat, derive_scripts_from_recording};
-use synod::story::solve::find_run_for_story;
-use synod::verify::authoring::story_source::{
+use verify::authoring::story_source::{
     Sentence, edit_to_set_labels, edit_to_set_story, story_sentences_from_source,
 };
 

@@ -3,30 +3,28 @@
 //! slides say.
 
 use crate::checker::paxos::{BOUNDS, parse_protocol};
+use simulation::fault::Fault;
 use std::collections::BTreeMap;
 use support::reference_runs::{bank_scenes, large_scenes};
-use synod::simulation::fault::Fault;
 
+use checker::breadth_first;
+use checker::finding::{Counterexample, Finding, Violation};
+use checker::spec::{Faults, SearchBounds, SearchSpec};
+use protocol::cluster::Cluster;
+use protocol::evaluate::ActionChoice;
+use protocol::format;
+use protocol::program::{ClaimId, Program, RoleId};
+use protocol::value::{ActorId, Value};
+use scene::Scene;
+use scene::play::Play;
+use simulation::claims;
+use simulation::moves;
+use simulation::settle::Drive;
+use simulation::story_timing::{self, UnscheduledBeat};
+use simulation::timeline::{Click, ClickAction, RunConfig, Timeline, Until, hash_world, play_run};
+use simulation::timing::Timing;
+use simulation::world::{Rules, Step, World};
 use std::ops::ControlFlow;
-use synod::checker::breadth_first;
-use synod::checker::finding::{Counterexample, Finding, Violation};
-use synod::checker::spec::{Faults, SearchBounds, SearchSpec};
-use synod::protocol::cluster::Cluster;
-use synod::protocol::evaluate::ActionChoice;
-use synod::protocol::format;
-use synod::protocol::program::{ClaimId, Program, RoleId};
-use synod::protocol::value::{ActorId, Value};
-use synod::scene::Scene;
-use synod::scene::play::Play;
-use synod::simulation::claims;
-use synod::simulation::moves;
-use synod::simulation::settle::Drive;
-use synod::simulation::story_timing::{self, UnscheduledBeat};
-use synod::simulation::timeline::{
-    Click, ClickAction, RunConfig, Timeline, Until, hash_world, play_run,
-};
-use synod::simulation::timing::Timing;
-use synod::simulation::world::{Rules, Step, World};
 
 const PAXOS: &str = include_str!("../kept/bank/content/protocols/paxos.protocol");
 
@@ -163,7 +161,7 @@ fn what_breaks_without_a_line_can_be_shown_as_clicks() {
     let program = parse_protocol(PAXOS);
     for label in ["adopt", "quorum", "majority"] {
         let labels = [program.find_label(label).expect("there is such a line")];
-        let broken = synod::protocol::ablation::without_labelled_lines(&program, &labels);
+        let broken = protocol::ablation::without_labelled_lines(&program, &labels);
         let cluster = Cluster::new(&[2, 2, 3, 1], vec![1, 0]);
         let rules = Rules {
             program: &broken,

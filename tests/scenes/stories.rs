@@ -2,15 +2,15 @@
 //! and the effects of small changes and of struck-out lines on a story.
 
 use expect_test::expect_file;
+use protocol::format;
+use protocol::program::RoleId;
+use scene::Scene;
+use scene::play::Play;
+use simulation::timeline::{RunConfig, Until, play_run};
 use std::collections::BTreeMap;
+use story;
 use support::reference_runs::{self, built_in_words, read_bank_file, read_repository_file};
-use synod::protocol::format;
-use synod::protocol::program::RoleId;
-use synod::scene::Scene;
-use synod::scene::play::Play;
-use synod::simulation::timeline::{RunConfig, Until, play_run};
-use synod::story;
-use synod::verify::authoring::transcript;
+use verify::authoring::transcript;
 
 /// Returns the scenes whose stories have sentences written by the author.
 fn narrated_plays(scenes: &BTreeMap<String, Scene>) -> impl Iterator<Item = (&str, &Play)> {

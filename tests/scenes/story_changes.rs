@@ -2,14 +2,14 @@
 
 use crate::editor::cells::{read_all, read_slide, refuse, save};
 use crate::editor::requests::{first_problem, make_workspace, respond};
+use editor::Workspace;
+use editor::ide::rename::rename_symbol_at;
 use expect_test::expect;
 use serde_json::{Value, json};
 use std::fs;
 use support::command::{create_temp_deck, run_synod, stdout_and_stderr};
 use support::deck::{build_or_panic, make_inputs, try_build};
 use synod::site::Inputs;
-use synod::workspace::Workspace;
-use synod::workspace::ide::rename::rename_symbol_at;
 
 const FILE: &str = "protocols/copy.protocol";
 const PROTOCOL: &str = r#"record entry(version, word)

@@ -1,4 +1,4 @@
-/** Builds parts of a program, as crates/protocol/src/program.rs writes them into a page. */
+/** Builds parts of a program, as crates/core/protocol/src/program.rs writes them into a page. */
 
 const expr = (given) => (typeof given === "number" ? { Value: { Number: given } } : given);
 export const none = { Value: "None" };

@@ -1,18 +1,18 @@
 //! Tests the studio without a browser, by sending it the requests that its page would send.
 
+use diagnostic::Diagnostics;
+use editor::studio::Studio;
 use flate2::Compression;
 use flate2::write::GzEncoder;
+use generator::archive::{self, Files};
+use generator::page::csp::PageResources;
 use serde_json::{Value, json};
 use std::fs;
 use std::io::Write;
 use std::ops::ControlFlow;
 use std::path::Path;
 use support::studio_build::read_built_studio;
-use synod::archive::{self, Files};
-use synod::diagnostic::Diagnostics;
-use synod::page::csp::PageResources;
 use synod::site::{self, Folder, Inputs};
-use synod::studio::Studio;
 
 /// Sends a request as the page does. Returns the response and its files.
 fn send_request(studio: &mut Studio, request: &Value, files: Files) -> (Value, Files) {

@@ -1,9 +1,9 @@
 //! Helpers that create and build decks in memory.
 
+use diagnostic::{Diagnostics, report};
 use std::collections::BTreeMap;
-use synod::diagnostic::{Diagnostics, report};
 use synod::site::{self, BuildOptions, Folder, Inputs, Site};
-use synod::verify::SearchMode;
+use verify::SearchMode;
 
 pub const HEADER: &str = "state:int\ttitle:string\tsubtitle:string\topacity:float\tprevenabled:int\tnextenabled:int\tresetenabled:int\n";
 

@@ -3,8 +3,8 @@
 //!
 //! In the forms below, each `@` becomes a new public word, and each `§` a private one.
 
+use simulation::rng::SeededRng;
 use std::fs;
-use synod::simulation::rng::SeededRng;
 use tempfile::TempDir;
 
 /// What a cell of text may contain.

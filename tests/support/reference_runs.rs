@@ -3,44 +3,42 @@
 //! that other tests share.
 
 use crate::suite::quick_or_full;
+use diagnostic::{Diagnostics, Source, has_errors, report};
+use draw::diagram::space_time_diagram;
+use draw::style::look::RoleLooks;
+use generator::page::player::wire::json::to_non_empty_fields;
+use generator::page::player::wire::scene::{SceneMode, WireScene};
+use generator::page::player::wire::story::WireClick;
+use generator::page::templates::built_in;
+use protocol;
+use protocol::evaluate::{ActionChoice, RuntimeError};
+use protocol::format;
+use protocol::program::RoleName;
+use protocol::value::ActorId;
+use scene::Scene;
+use scene::assemble;
+use scene::cast::RoleNames;
+use scene::parse;
+use scene::parse::setup::SceneEnvironment;
+use scene::picture::describe;
+use scene::play::link;
+use scene::play::verdict;
+use scene::play::{Play, Protocols};
+use scene::run::Run;
+use scene::texts::SceneTexts;
 use serde_json::{Value, json};
+use simulation::fault::Fault;
+use simulation::rng::SeededRng;
+use simulation::settle::ACTS_MAX;
+use simulation::timeline::{Click, ClickAction, Event, RUN_MS_MAX, RunConfig, Timeline, Until};
+use simulation::world::{Connectivity, World};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use std::sync::Arc;
-use synod::diagnostic::{Diagnostics, Source, has_errors, report};
-use synod::draw::diagram::space_time_diagram;
-use synod::draw::style::look::RoleLooks;
-use synod::page::player::wire::json::to_non_empty_fields;
-use synod::page::player::wire::scene::{SceneMode, WireScene};
-use synod::page::player::wire::story::WireClick;
-use synod::page::templates::built_in;
-use synod::protocol;
-use synod::protocol::evaluate::{ActionChoice, RuntimeError};
-use synod::protocol::format;
-use synod::protocol::program::RoleName;
-use synod::protocol::value::ActorId;
-use synod::scene::Scene;
-use synod::scene::assemble;
-use synod::scene::cast::RoleNames;
-use synod::scene::parse;
-use synod::scene::parse::setup::SceneEnvironment;
-use synod::scene::picture::describe;
-use synod::scene::play::link;
-use synod::scene::play::verdict;
-use synod::scene::play::{Play, Protocols};
-use synod::scene::run::Run;
-use synod::scene::texts::SceneTexts;
-use synod::simulation::fault::Fault;
-use synod::simulation::rng::SeededRng;
-use synod::simulation::settle::ACTS_MAX;
-use synod::simulation::timeline::{
-    Click, ClickAction, Event, RUN_MS_MAX, RunConfig, Timeline, Until,
-};
-use synod::simulation::world::{Connectivity, World};
-use synod::story::sentences;
-use synod::verify::cache::ResultCache;
-use synod::verify::{self, SearchMode};
-use synod::words::Words;
+use story::sentences;
+use verify::cache::ResultCache;
+use verify::{self, SearchMode};
+use words::Words;
 
 /// The number of runs of each scene.
 fn runs_per_scene() -> u32 {

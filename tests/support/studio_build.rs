@@ -1,8 +1,8 @@
 //! Reads the studio that `src/studio/build` has built.
 
+use generator::archive::Files;
 use std::fs;
 use std::path::Path;
-use synod::archive::Files;
 
 /// Returns the name of the version's folder, and the files of that version by their paths.
 pub fn read_built_studio() -> (String, Files) {

@@ -1,12 +1,12 @@
 //! Tests that the styles, links, merges and pictures of a sheet reach the slide, or are errors.
 
 use crate::tables::spreadsheets::{build_ods, build_xlsx, deck_with_table, row_xml, zip_files};
+use patch::table_patch::apply_change;
 use std::io::{Cursor, read_to_string};
 use support::deck::{build_or_panic, page_html, try_build};
 use synod::site::Inputs;
-use synod::table::change::Change;
-use synod::table::patch::apply_change;
-use synod::table::schema::Column;
+use table::change::Change;
+use table::schema::Column;
 use zip::ZipArchive;
 
 const OFFICE: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";

@@ -1,8 +1,8 @@
 //! Builds tables that were not written for Synod.
 
 use crate::tables::spreadsheets::deck_with_table;
-use synod::deck::slides::Slide;
-use synod::diagnostic::{Diagnostics, has_errors};
+use deck::slides::Slide;
+use diagnostic::{Diagnostics, has_errors};
 use synod::site;
 
 fn parse_file(name: &str, table: &[u8], settings: &str) -> (Vec<Slide>, Diagnostics) {
@@ -373,7 +373,7 @@ fn a_column_that_seems_to_hide_rows_is_an_error_with_remedies_that_work() {
         let name = header.rsplit(',').next().expect("it has a column");
         let (_, diagnostics) = parse(&table, "");
         assert_eq!(diagnostics.len(), 1, "{header}");
-        assert_eq!(diagnostics[0].severity, synod::diagnostic::Severity::Error);
+        assert_eq!(diagnostics[0].severity, diagnostic::Severity::Error);
         assert!(diagnostics[0].message.contains("seems to hide"), "{header}");
 
         let (_, diagnostics) = parse(&table, &format!("[columns]\nignored = \"{name}\""));

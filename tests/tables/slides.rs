@@ -1,12 +1,12 @@
 //! How the rows of a table become slides: their order, their numbers, their scenes and their pages.
 
+use deck::slides::slide_scenes::SceneNames;
+use deck::slides::slide_table::JoinedTable;
+use deck::slides::{self, Slide};
+use diagnostic::{Diagnostics, Source};
+use markup::caption::{CaptionContext, CaptionRoles};
 use std::collections::BTreeMap;
 use support::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
-use synod::deck::caption::{CaptionContext, CaptionRoles};
-use synod::deck::slides::slide_scenes::SceneNames;
-use synod::deck::slides::slide_table::JoinedTable;
-use synod::deck::slides::{self, Slide};
-use synod::diagnostic::{Diagnostics, Source};
 
 /// Reads the slides of a table in a deck without scenes.
 pub fn parse_slide_table(table: &[u8], found: &mut Diagnostics) -> Vec<Slide> {

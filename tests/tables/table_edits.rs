@@ -2,13 +2,13 @@
 
 use crate::editor::requests::{first_problem, respond};
 use crate::tables::spreadsheets::{build_xlsx, deck_with_table, row_xml, zip_files};
+use editor::Workspace;
 use serde_json::{Value, json};
 use std::fs;
 use std::io::{Cursor, Read};
 use support::command::{run_synod, stdout_and_stderr};
 use support::deck::{build_or_panic, page_html};
 use synod::site::Inputs;
-use synod::workspace::Workspace;
 use tempfile::TempDir;
 use zip::ZipArchive;
 
@@ -308,7 +308,11 @@ fn no_slide_keeps_the_old_result_of_a_formula() {
             continue;
         }
         assert_part_contains(&deck, SHEET, "<f>LEN(B2)</f></c>");
-        assert_part_contains(&deck, BOOK, "</definedNames><calcPr fullCalcOnLoad=\"true\"/>");
+        assert_part_contains(
+            &deck,
+            BOOK,
+            "</definedNames><calcPr fullCalcOnLoad=\"true\"/>",
+        );
     }
 }
 

@@ -4,8 +4,8 @@ use std::fs;
 use std::path::Path;
 use support::command::{run_synod, stdout_and_stderr};
 use support::deck::{build_or_panic, make_inputs, try_build};
-use synod::verify::SearchMode;
 use tempfile::TempDir;
+use verify::SearchMode;
 
 const SCENES: &str = "[scene.pay]\nprotocol = \"pay\"\ncast = { client = 1, server = 1 }\n\
     drive = \"auto\"\nstory = [\n  { say = \"The client **pays**.\", do = \"client 1\", \

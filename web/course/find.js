@@ -5,7 +5,7 @@
  *
  * @typedef {[fragment: string, text: string, terms: string[]]} WirePassage
  * @typedef {[page: string, number: number, passages: WirePassage[]]} WireSlide as
- *   crates/generator/src/page/course/search.rs writes it; the first passage is the heading
+ *   crates/core/generator/src/page/course/search.rs writes it; the first passage is the heading
  * @typedef {{ folder: string, title: string, read: string, slides: WireSlide[] }} Deck
  *
  * @typedef {{ deck: string, url: string, readUrl: string, number: number, heading: string,

@@ -10,7 +10,7 @@ import { makeProtocolMenu } from "./protocols.js";
 import { button, hint, labelled, openDialog, plainText, section, toast } from "./widgets.js";
 
 /**
- * The starters of `crates/workspace/src/edit/animation.rs`, each with the points and lines of its
+ * The starters of `crates/edit/editor/src/edit/animation.rs`, each with the points and lines of its
  * icon.
  * @type {[name: string, title: string, note: string, points: number[][], lines: string][]}
  */

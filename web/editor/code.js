@@ -25,7 +25,7 @@ import {
 import { countEqualEnds } from "./moved_texts.js";
 
 /**
- * Sends a query about a text to `crates/workspace/src/ide/code.rs`. If it fails, the response has
+ * Sends a query about a text to `crates/edit/editor/src/ide/code.rs`. If it fails, the response has
  * none of these keys.
  * @typedef {(query: "highlights" | "diagnostics" | { completions: number }, text: Text) =>
  *   Promise<any>} Ask

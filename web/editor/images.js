@@ -8,7 +8,7 @@ import { make } from "../shared/make.js";
 import { importPdf, isPdf } from "./pdf.js";
 import { toast } from "./widgets.js";
 
-/** The formats that slides can show, as in `crates/deck/src/image/mod.rs`. */
+/** The formats that slides can show, as in `crates/core/markup/src/image/mod.rs`. */
 const FORMATS = ["avif", "gif", "jpeg", "jpg", "png", "svg", "webp"];
 /** Every reader loads an image with its page, so larger ones are scaled down. */
 const BYTES_MAX = 1 << 20;

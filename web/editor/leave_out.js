@@ -15,7 +15,7 @@
 import { make } from "../shared/make.js";
 import { button, hint, redrawer, toast } from "./widgets.js";
 
-/** The titles that `crates/workspace/src/edit/leave_out.rs` and `putBack` write. */
+/** The titles that `crates/edit/editor/src/edit/leave_out.rs` and `putBack` write. */
 const GENERATED_TITLE = /^Without (`.*`|some lines)$/;
 
 /** A line without its comment and the contents of its strings. @param {string} line */

@@ -9,7 +9,7 @@ import { make } from "../shared/make.js";
 import { post } from "./server.js";
 import { clearToasts, openDialog, toast } from "./widgets.js";
 
-/** As in `crates/pdf`. A larger file is refused before it is read. */
+/** As in `crates/import/pdf`. A larger file is refused before it is read. */
 const BYTES_MAX = 100 << 20;
 
 /** @param {File} file */

@@ -88,7 +88,7 @@ function aim(scene, moment, click, earlier) {
 }
 
 /**
- * Whether a click means this message, like `MessageFilter` in crates/story/src/lib.rs.
+ * Whether a click means this message, like `MessageFilter` in crates/core/story/src/lib.rs.
  * @type {(scene: Scene, click: Extract<AimedClick, { from: any }>, envelope: Envelope) => boolean}
  */
 function isSelected(scene, { from, to, name, values }, envelope) {

@@ -1,6 +1,6 @@
 /**
  * The picture of a cover: it shows a telling moment of a run, and plays that run when it is
- * clicked. crates/scene/src/picture/frames/poster.rs picks the moment.
+ * clicked. crates/core/scene/src/picture/frames/poster.rs picks the moment.
  *
  * @import { PosterSource, Run, Scene } from "./types.js"
  */

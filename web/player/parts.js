@@ -1,6 +1,6 @@
 /**
  * The parts of the player that only some slides need. Each module in `parts/` adds one, and
- * `crates/generator/src/page/player/parts.rs` decides which of them a page gets.
+ * `crates/core/generator/src/page/player/parts.rs` decides which of them a page gets.
  *
  * @import { Run, Scene } from "./types.js"
  *

@@ -1,6 +1,6 @@
 /**
  * Opens a slide on a later moment of its story: the one that its question is about.
- * crates/draw/src/storyboard/mod.rs finds the same for still pictures.
+ * crates/core/draw/src/storyboard/mod.rs finds the same for still pictures.
  *
  * @import { Poster, PosterSource, Run, Scene } from "./types.js"
  */

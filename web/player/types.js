@@ -3,7 +3,7 @@
  *
  * `WireScene` is what a page contains; the types from api.js are generated from the Rust that
  * writes it, and simulation/decode.js turns it into `SceneData`. The types up to `Program` are
- * those of crates/protocol/src/program.rs, with the same names, as far as the player uses them. All
+ * those of crates/core/protocol/src/program.rs, with the same names, as far as the player uses them. All
  * values of other types are created by the player and are never stored.
  *
  * @typedef {any} Expr `"Me"`, or an object with the kind of the expression as its only key

@@ -1,5 +1,5 @@
 /**
- * Turns the JSON of a baked page into runs that can be played. crates/bake/src/film.rs explains the
+ * Turns the JSON of a baked page into runs that can be played. crates/core/bake/src/film.rs explains the
  * format. The page has what runs share only once, so this resolves the indices, and gives each run
  * the shots and steps of its parent up to the moment at which the two part.
  *

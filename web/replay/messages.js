@@ -1,6 +1,6 @@
 /**
  * Moves the messages of a shot along their wires. The build has painted them, and has chosen their
- * labels; see crates/draw/src/stage/tokens.rs.
+ * labels; see crates/core/draw/src/stage/tokens.rs.
  *
  * @import { Frames } from "../slide/draw/frames.js"
  * @import { DecodedFilm, Message } from "./film.js"

@@ -1,6 +1,6 @@
 /**
  * The parts of the replayer that only some slides need. Each module in `parts/` adds one, and
- * `crates/generator/src/page/slide/baked.rs` decides which of them a page gets.
+ * `crates/core/generator/src/page/slide/baked.rs` decides which of them a page gets.
  *
  * @import { Guess } from "../slide/guess.js"
  * @import { startSummary } from "../reader/summary.js"

@@ -1,5 +1,5 @@
 /**
- * The measured slides, as `crates/pptx/src/model.rs` reads them. Lengths are CSS pixels from the
+ * The measured slides, as `crates/export/pptx/src/model.rs` reads them. Lengths are CSS pixels from the
  * corner of a sheet.
  *
  * @typedef {number[]} Colour Red, green, blue and opacity, each from 0 to 255.

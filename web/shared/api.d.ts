@@ -1147,7 +1147,7 @@ is_move: boolean,
 without: Condition | null, };
 
 /**
- * A PDF whose pages `crates/pdf` has converted.
+ * A PDF whose pages `crates/import/pdf` has converted.
  */
 export type PdfDocument = {
 /**

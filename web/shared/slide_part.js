@@ -4,7 +4,7 @@ import { make } from "./make.js";
 /**
  * Returns the name of the chosen part, or nothing if the dialog is closed.
  * @param {string} name the name of the file
- * @param {{ doubtful: string, parts: string[] }} question `Reply::Question` of `crates/pdf`
+ * @param {{ doubtful: string, parts: string[] }} question `Reply::Question` of `crates/import/pdf`
  * @param {(title: string, ...content: HTMLElement[]) => HTMLDialogElement} openDialog
  * @returns {Promise<string>}
  */

@@ -1,6 +1,6 @@
 /**
  * Converts one PDF beside the page. `src/studio/build` puts the bindings that wasm-bindgen
- * generates for `crates/pdf-wasm` in front of this script.
+ * generates for `crates/edit/pdf-wasm` in front of this script.
  */
 
 /* global wasm_bindgen */

@@ -1,6 +1,6 @@
 /**
  * Runs the program beside the page, so that the page always responds. `src/studio/build` puts the
- * bindings that wasm-bindgen generates for `crates/wasm` in front of this script.
+ * bindings that wasm-bindgen generates for `crates/edit/wasm` in front of this script.
  *
  * @import { Files } from "./types.js"
  *

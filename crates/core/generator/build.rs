@@ -10,7 +10,7 @@ use std::path::Path;
 
 fn main() {
     let has_copies = Path::new("templates").is_dir();
-    let folder = if has_copies { "." } else { "../.." };
+    let folder = if has_copies { "." } else { "../../.." };
     println!("cargo::rustc-env=SYNOD_FILES={folder}");
     // `include_dir!` does not notice new files.
     println!("cargo::rerun-if-changed={folder}/templates");

@@ -22,28 +22,16 @@
 //! diagnostics instead of a site. Read [`site`] for the inputs and the result, and [`diagnostic`]
 //! for the errors.
 //!
-//! What is documented here keeps working in later versions. Everything else is internal, and can
-//! change at any time.
-
-#[doc(hidden)]
-pub use {
-    ::verify, ::verify::authoring, checker, deck, draw, generator::*, protocol, scene,
-    scene::assemble, scene::picture as moment, simulation, story, table, tla, trace, words,
-    workspace, workspace::import, workspace::studio,
-};
+//! All of this keeps working in later versions. Synod's other packages can change at any time.
 
 /// The command line.
 #[cfg(not(target_family = "wasm"))]
 pub mod cli {
     pub use synod_slides::cli::run;
-    #[doc(hidden)]
-    pub use synod_slides::cli::*;
 }
 
 /// Errors and warnings, with their positions in the input.
 pub mod diagnostic {
-    #[doc(hidden)]
-    pub use ::diagnostic::*;
     pub use ::diagnostic::{
         CellWarning, Diagnostic, Diagnostics, Severity, SheetCell, Source, Span, has_errors, report,
     };
@@ -62,8 +50,6 @@ pub mod site {
     pub use generator::page::chunks::Contents;
     pub use generator::page::context::Card;
     pub use generator::page::course::series::Series;
-    #[doc(hidden)]
-    pub use generator::site::*;
     pub use generator::site::{BuildOptions, Folder, Inputs, Progress, ProgressCallback, Site};
 
     /// Builds a deck in all its languages and reports to `on_progress` regularly. Adds errors and
@@ -74,7 +60,7 @@ pub mod site {
         diagnostics: &mut ::diagnostic::Diagnostics,
     ) -> Option<Site> {
         let other_decks = None;
-        let reader = DeckReader::new(inputs);
+        let reader = generator::site::DeckReader::new(inputs);
         generator::site::build(&reader, other_decks, on_progress, diagnostics)
     }
 }

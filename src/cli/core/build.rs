@@ -1,17 +1,18 @@
 //! Builds a deck and writes its pages, which many commands do.
 
 use crate::cli::arguments::Options;
-use crate::cli::failure::Failure;
-use crate::cli::fs::missing_scenes::warn_about_missing_scenes;
-use crate::cli::fs::output::{OutputChanges, OutputKind, StagedOutput};
-use crate::cli::fs::withdrawn::{list_lessons_of_site, refuse_leftovers};
-use crate::cli::images::{reuse_scaled_photos, scale_down_photos, warn_if_too_large};
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::{
+use crate::cli::core::fs;
+use crate::cli::core::fs::missing_scenes::warn_about_missing_scenes;
+use crate::cli::core::fs::output::{OutputChanges, OutputKind, StagedOutput};
+use crate::cli::core::fs::withdrawn::{list_lessons_of_site, refuse_leftovers};
+use crate::cli::core::images::{reuse_scaled_photos, scale_down_photos, warn_if_too_large};
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::{
     eprint_escaped, print_diagnostics, print_note, print_unless_quiet, print_warning,
 };
-use crate::cli::terminal::progress::{ProgressLine, VerdictFilter};
-use crate::cli::{fs, render};
+use crate::cli::core::terminal::progress::{ProgressLine, VerdictFilter};
+use crate::cli::export;
+use crate::cli::failure::Failure;
 use diagnostic::{Diagnostics, format_count_with_noun};
 use generator::page::course::series::SiteDeck;
 use generator::site::{self, BuildOptions, DeckReader, Inputs, Site};
@@ -36,7 +37,7 @@ pub fn build_and_write_deck(options: &Options, mut extras: BuildOptions) -> Resu
     let mut site = build_and_report(options, &reader, None).inspect_err(print_if_build_failed)?;
 
     fs::files::save_search_cache(&options.content, &inputs.checks, &site.checks);
-    render::previews::add_link_preview_images(options, &mut site, true)?;
+    export::previews::add_link_preview_images(options, &mut site, true)?;
 
     let changes = write_site(options, &site, &BTreeSet::new())?;
     print_build_summary(options, &site, &changes, started.elapsed())?;

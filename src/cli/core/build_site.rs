@@ -2,25 +2,25 @@
 //! or nothing.
 
 use crate::cli::arguments::{DeckFolder, Options, SiteOptions};
-use crate::cli::build::{
+use crate::cli::core::build::{
     NOTES_HINT, WithdrawnLesson, build_and_report, commit_staged_output, describe_baking,
     format_changed_files, print_if_build_failed, read_build_inputs, report_omitted_notes,
     stage_site_files,
 };
-use crate::cli::commands::source_archive::pack_public_source;
+use crate::cli::core::fs::course::read_course;
+use crate::cli::core::fs::disk;
+use crate::cli::core::fs::files;
+use crate::cli::core::fs::locate;
+use crate::cli::core::fs::manifest::read_deck_manifest;
+use crate::cli::core::fs::output::{self, OutputChanges, OutputKind, StagedOutput};
+use crate::cli::core::fs::studio::read_studio_files;
+use crate::cli::core::fs::withdrawn::{find_stray_lessons, refuse_leftovers};
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::{print_diagnostics, print_unless_quiet, print_warning};
+use crate::cli::export::previews;
+use crate::cli::export::screen::{ScreenFormat, render_page_of_built_deck};
+use crate::cli::export::source_archive::pack_public_source;
 use crate::cli::failure::Failure;
-use crate::cli::fs::course::read_course;
-use crate::cli::fs::disk;
-use crate::cli::fs::files;
-use crate::cli::fs::locate;
-use crate::cli::fs::manifest::read_deck_manifest;
-use crate::cli::fs::output::{self, OutputChanges, OutputKind, StagedOutput};
-use crate::cli::fs::studio::read_studio_files;
-use crate::cli::fs::withdrawn::{find_stray_lessons, refuse_leftovers};
-use crate::cli::render::previews;
-use crate::cli::render::screen::{ScreenFormat, render_page_of_built_deck};
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet, print_warning};
 use diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun};
 use generator::archive::{self, Files};
 use generator::page::context::Card;

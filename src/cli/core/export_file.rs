@@ -1,12 +1,12 @@
 //! Decides which file `zip`, `pdf` and `pptx` write.
 
 use crate::cli::arguments::{ExportFiles, Options};
+use crate::cli::core::fs::disk;
+use crate::cli::core::fs::locate::DEFAULT_FOLDER;
+use crate::cli::core::terminal::print::{print_note, print_warning, shell_quote};
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk;
-use crate::cli::fs::locate::DEFAULT_FOLDER;
-use crate::cli::terminal::print::{print_note, print_warning, shell_quote};
+use generator::site::read::deck_files::table_format;
 use std::path::{Path, PathBuf};
-use workspace::deck_files::table_format;
 
 /// Leaves the name that the user has given in `files.file`, from which the table has been taken.
 pub fn settle_name(

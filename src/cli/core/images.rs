@@ -2,14 +2,14 @@
 //! that are still too large.
 
 use crate::cli::arguments::Options;
-use crate::cli::fs::disk;
-use crate::cli::fs::manifest::read_deck_manifest;
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::{print_note, print_warning};
+use crate::cli::core::fs::disk;
+use crate::cli::core::fs::manifest::read_deck_manifest;
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::{print_note, print_warning};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use deck::image::Image;
 use generator::site::Site;
+use markup::image::Image;
 use std::cell::LazyCell;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;

@@ -1,17 +1,13 @@
-//! The commands that need more than a few lines, each in a file of its own.
+//! Builds a deck or a course, and zips it. This is all that `synod` needs for those commands.
+//!
+//! Start with `build.rs`. `fs/` reads the inputs and writes `dist`, and `terminal/` prints.
 
+pub(crate) mod build;
 pub(crate) mod build_site;
-pub(crate) mod check;
-pub(crate) mod export_tla;
-pub(crate) mod grade;
-pub(crate) mod import;
-pub(crate) mod new_deck;
-pub(crate) mod record_story;
-mod source_archive;
-pub(crate) mod tell;
+pub(crate) mod export_file;
+pub mod fs;
+pub(crate) mod images;
+pub mod terminal;
 pub(crate) mod theme;
-pub(crate) mod trace;
-pub(crate) mod trace_deck;
-pub(crate) mod translate;
-pub(crate) mod welcome;
+pub(crate) mod verify;
 pub(crate) mod zip;

@@ -1,10 +1,10 @@
 //! Writes the built-in theme, for authors who want to make their own from it.
 
 use crate::cli::arguments::Options;
+use crate::cli::core::fs::disk;
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::{print_bytes, print_unless_quiet};
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk;
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::{print_bytes, print_unless_quiet};
 use deck::settings;
 use generator::page::templates::built_in;
 

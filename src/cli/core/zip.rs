@@ -1,17 +1,17 @@
 //! Packs a deck or a course into an archive, without touching the output folder.
 
 use crate::cli::arguments::Options;
-use crate::cli::build::{
+use crate::cli::core::build::{
     NOTES_HINT, build_and_report, check_safe_to_overwrite, read_build_inputs, report_omitted_notes,
 };
-use crate::cli::commands::build_site::build_course_as_one_site;
-use crate::cli::export_file::default_file;
+use crate::cli::core::build_site::build_course_as_one_site;
+use crate::cli::core::export_file::default_file;
+use crate::cli::core::fs::course::is_course_folder;
+use crate::cli::core::fs::{disk, files};
+use crate::cli::core::images::warn_if_too_large;
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::print_unless_quiet;
 use crate::cli::failure::Failure;
-use crate::cli::fs::course::is_course_folder;
-use crate::cli::fs::{disk, files};
-use crate::cli::images::warn_if_too_large;
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::print_unless_quiet;
 use diagnostic::format_count_with_noun;
 use generator::archive::{self, DateTime};
 use generator::site::{BuildOptions, DeckReader, Site};

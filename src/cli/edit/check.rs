@@ -1,17 +1,17 @@
 //! Checks a deck without writing anything, and prints its diagnostics for people or as JSON.
 
 use crate::cli::arguments::Options;
-use crate::cli::build::{check_and_report, read_build_inputs};
+use crate::cli::core::build::{check_and_report, read_build_inputs};
+use crate::cli::core::fs::missing_scenes::warn_about_missing_scenes;
+use crate::cli::core::terminal::print::{print_bytes, print_unless_quiet};
 use crate::cli::failure::Failure;
-use crate::cli::fs::missing_scenes::warn_about_missing_scenes;
-use crate::cli::terminal::print::{print_bytes, print_unless_quiet};
 use diagnostic::{Diagnostic, Diagnostics, Severity, Span, format_count_with_noun, report};
+use editor::ide::diagnostics::quick_fixes;
 use generator::page::slide::baked::SimulatedScene;
 use generator::site::{self, BuildOptions, DeckReader, Inputs};
 use serde::Serialize;
 use std::ops::ControlFlow;
 use verify::SearchMode;
-use workspace::ide::diagnostics::quick_fixes;
 
 /// The maximum number of diagnostics in a report. The counts include the others.
 const REPORTED_MAX: usize = 1000;

@@ -1,20 +1,20 @@
 //! Writes a deck to start from: a small one, or a lesson; or a whole course.
 
 use crate::cli::arguments::Options;
+use crate::cli::core::fs::disk::{self, io_failure};
+use crate::cli::core::fs::files::read_named_table;
+use crate::cli::core::fs::locate::DEFAULT_FOLDER;
+use crate::cli::core::fs::named_images::{add_mentioned_images, list_shown_images};
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::{print_diagnostics, print_unless_quiet, shell_quote};
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk::{self, io_failure};
-use crate::cli::fs::files::read_named_table;
-use crate::cli::fs::locate::DEFAULT_FOLDER;
-use crate::cli::fs::named_images::{add_mentioned_images, list_shown_images};
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet, shell_quote};
-use deck::image::{deferred, has_image_extension};
 use diagnostic::format_count_with_noun;
+use editor::adopt::{AdoptionError, adopt_table};
+use editor::error::EditError;
+use editor::starter::{Lesson, new_course_files, new_deck_files};
+use markup::image::{deferred, has_image_extension};
 use std::fs;
 use std::path::Path;
-use workspace::adopt::{AdoptionError, adopt_table};
-use workspace::error::EditError;
-use workspace::starter::{Lesson, new_course_files, new_deck_files};
 
 /// Lists the lessons, one per line.
 pub fn format_lesson_list(lessons: &[Lesson]) -> String {

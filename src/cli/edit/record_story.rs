@@ -1,9 +1,9 @@
 //! Prints a run that an author has played as a story.
 
 use crate::cli::arguments::Options;
+use crate::cli::core::fs::files;
+use crate::cli::core::terminal::print::{print_diagnostics, print_unless_quiet};
 use crate::cli::failure::Failure;
-use crate::cli::fs::files;
-use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::{Diagnostic, Diagnostics, has_errors};
 use generator::site::{self, content::find_playable_scene};
 use scene::play::link::RunLink;

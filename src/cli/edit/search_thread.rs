@@ -1,5 +1,6 @@
 //! Runs the search job of a workspace on a thread, for `synod watch` and the language server.
 
+use editor::rebuild::{JobId, SearchJob, SearchOutcome};
 use generator::site::Progress;
 use std::ops::ControlFlow;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -7,7 +8,6 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 use verify::session::SearchEvent;
-use workspace::rebuild::{JobId, SearchJob, SearchOutcome};
 
 /// How often progress is reported at most.
 const PROGRESS_INTERVAL: Duration = Duration::from_millis(500);

@@ -1,13 +1,14 @@
 //! Prints the story of a scene for its author to proofread, and writes down what it changes.
 
 use crate::cli::arguments::Options;
+use crate::cli::core::fs::files;
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::{print_diagnostics, print_unless_quiet};
+use crate::cli::edit::watch::save::save_file;
 use crate::cli::failure::Failure;
-use crate::cli::fs::files;
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
-use crate::cli::watch::save::save_file;
 use diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun, has_errors};
 use generator::site::content::{Content, find_playable_scene};
+use generator::site::read::deck_files::SCENES_FILE;
 use generator::site::{self, Inputs};
 use scene::Scene;
 use scene::run::Run;
@@ -15,7 +16,6 @@ use std::ops::ControlFlow;
 use verify::SearchMode;
 use verify::authoring::accept::{OutdatedSentence, find_outdated_sentences};
 use verify::authoring::transcript;
-use workspace::slice::SCENES_FILE;
 
 /// Prints each sentence of `scene`, or of all scenes that play, with what happens during it.
 pub fn print_story_transcripts(options: &Options, scene_name: Option<&str>) -> Result<(), Failure> {

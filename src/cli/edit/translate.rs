@@ -2,11 +2,11 @@
 //! translates them.
 
 use crate::cli::arguments::Options;
+use crate::cli::core::fs::{files, locate};
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::{print_bytes, print_diagnostics, print_unless_quiet};
+use crate::cli::edit::watch::save::save_file;
 use crate::cli::failure::Failure;
-use crate::cli::fs::{files, locate};
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::{print_bytes, print_diagnostics, print_unless_quiet};
-use crate::cli::watch::save::save_file;
 use diagnostic::{Diagnostics, Segment, Source, format_count_with_noun, has_errors};
 use generator::site::Inputs;
 use generator::site::TRANSLATIONS_DIR;

@@ -2,20 +2,24 @@
 //! lessons in a folder, creates new ones, and starts a watch for each one that is opened.
 
 use crate::cli::arguments::{DEFAULT_PORT, Options, WatchOptions};
-use crate::cli::commands::new_deck;
+use crate::cli::core::fs::files;
+use crate::cli::core::fs::locate;
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::{eprint_escaped, open_in_browser, print_unless_quiet};
+use crate::cli::edit::new_deck;
+use crate::cli::edit::watch::serve::{
+    generate_token, has_token, reject_foreign_hosts, spawn_server,
+};
+use crate::cli::edit::watch::watch_and_serve_with_callback;
 use crate::cli::failure::Failure;
-use crate::cli::fs::files;
-use crate::cli::fs::locate;
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::{eprint_escaped, open_in_browser, print_unless_quiet};
-use crate::cli::watch::serve::{generate_token, has_token, reject_foreign_hosts, spawn_server};
-use crate::cli::watch::watch_and_serve_with_callback;
 use axum::Router;
 use axum::extract::{self, Request, State};
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::middleware::from_fn;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
+use editor::live::EDITOR_PAGE;
+use editor::starter::{EMPTY_LESSON, Lesson, LessonChoice, LessonList, LessonSummary, find_lesson};
 use generator::site::DeckReader;
 use std::collections::BTreeMap;
 use std::env;
@@ -25,10 +29,6 @@ use std::sync::Arc;
 use std::sync::mpsc::{Sender, channel};
 use std::thread::{self, Scope};
 use tokio::sync::oneshot;
-use workspace::live::EDITOR_PAGE;
-use workspace::starter::{
-    EMPTY_LESSON, Lesson, LessonChoice, LessonList, LessonSummary, find_lesson,
-};
 
 /// The welcome page is the studio's start page with another script.
 const PAGE: &str = include_str!("../../studio/index.html");

@@ -1,11 +1,11 @@
 //! Lets a browser that is installed on this machine draw or print a page, without opening a window.
 //! Synod has just made that page, and it loads nothing from elsewhere.
 
+use crate::cli::core::fs::disk::io_failure;
+use crate::cli::core::fs::temporary::create_private_folder;
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::export::pixels::Pixels;
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk::io_failure;
-use crate::cli::fs::temporary::create_private_folder;
-use crate::cli::render::pixels::Pixels;
-use crate::cli::terminal::paths::ShownPath;
 use std::io::BufRead;
 #[cfg(unix)]
 use std::os::unix::fs::MetadataExt;

@@ -1,14 +1,14 @@
 //! Prints exam sheets and their answer key to two PDF files.
 
 use crate::cli::arguments::Options;
-use crate::cli::build::{check_and_report, check_safe_to_overwrite};
-use crate::cli::export_file::default_file;
+use crate::cli::core::build::{check_and_report, check_safe_to_overwrite};
+use crate::cli::core::export_file::default_file;
+use crate::cli::core::fs::{disk, files};
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::{print_diagnostics, print_unless_quiet};
+use crate::cli::export::checksum::has_valid_checksum_trailer;
+use crate::cli::export::pdf::{missing_translation_error, print_page};
 use crate::cli::failure::Failure;
-use crate::cli::fs::{disk, files};
-use crate::cli::render::pdf::{missing_translation_error, print_page};
-use crate::cli::render::picture::has_valid_checksum_trailer;
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::Diagnostics;
 use generator::archive;
 use generator::site::DeckReader;

@@ -1,19 +1,20 @@
 //! Grades the links that students have handed in, and writes the result as a table.
 
 use crate::cli::arguments::{GradeOptions, Options};
+use crate::cli::core::fs::course::{may_mean_course, read_course};
+use crate::cli::core::fs::{disk, files, locate};
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::{print_diagnostics, print_unless_quiet};
 use crate::cli::failure::Failure;
-use crate::cli::fs::course::{may_mean_course, read_course};
-use crate::cli::fs::{disk, files, locate};
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::suggest::closest_match;
 use diagnostic::{Diagnostics, format_count_with_noun, has_errors};
+use editor::slice::scene_names_and_ranges;
 use generator::site;
+use generator::site::read::deck_files::SCENES_FILE;
+use grade::{GradeRequest, grade_table};
 use scene::Scene;
-use scene::homework::grade::{GradeRequest, grade_table};
 use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
-use workspace::slice::{SCENES_FILE, scene_names_and_ranges};
 
 /// The maximum size of a file, in bytes. It leaves room for rows that are far too long.
 const BYTES_MAX: u64 = 1 << 28;

@@ -1,19 +1,19 @@
 //! Prints the deck to a PDF file, with a browser that is installed on this machine.
 
 use crate::cli::arguments::Options;
-use crate::cli::build::{
+use crate::cli::core::build::{
     PRINT_NOTES_HINT, build_and_report, check_safe_to_overwrite, read_build_inputs,
     report_omitted_notes,
 };
-use crate::cli::export_file::default_file;
+use crate::cli::core::export_file::default_file;
+use crate::cli::core::fs::disk;
+use crate::cli::core::fs::files;
+use crate::cli::core::images::warn_if_too_large;
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::{print_unless_quiet, print_warning};
+use crate::cli::export::browser::{Browser, Rendered};
+use crate::cli::export::checksum::{append_checksum_trailer, has_valid_checksum_trailer};
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk;
-use crate::cli::fs::files;
-use crate::cli::images::warn_if_too_large;
-use crate::cli::render::browser::{Browser, Rendered};
-use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::{print_unless_quiet, print_warning};
 use generator::archive;
 use generator::page::documents::links;
 use generator::site::{BuildOptions, DeckReader, Site};

@@ -1,10 +1,10 @@
 //! Adds a picture of each slide to a site, which chats and social networks show beside a link.
 
 use crate::cli::arguments::Options;
+use crate::cli::core::fs::disk;
+use crate::cli::core::terminal::print::print_warning;
+use crate::cli::export::browser::{Browser, Size};
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk;
-use crate::cli::render::browser::{Browser, Size};
-use crate::cli::terminal::print::print_warning;
 use generator::page::chunks::Contents;
 use generator::page::slide::link_preview::{self, HEIGHT, WIDTH};
 use generator::site::Site;

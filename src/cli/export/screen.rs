@@ -2,18 +2,18 @@
 //! a PowerPoint file or a PDF file. A browser on this machine lays out the slides for both.
 
 use crate::cli::arguments::Options;
-use crate::cli::build::{
+use crate::cli::core::build::{
     NOTES_HINT, PRINT_NOTES_HINT, build_and_report, check_safe_to_overwrite, report_omitted_notes,
 };
-use crate::cli::export_file::default_file;
+use crate::cli::core::export_file::default_file;
+use crate::cli::core::fs::{disk, files};
+use crate::cli::core::images::warn_if_too_large;
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::{print_diagnostics, print_unless_quiet, print_warning};
+use crate::cli::export::browser::{Browser, Rendered};
+use crate::cli::export::checksum::{append_checksum_trailer, has_valid_checksum_trailer};
+use crate::cli::export::pdf::{missing_translation_error, prepare_headings_for_bookmarks};
 use crate::cli::failure::Failure;
-use crate::cli::fs::{disk, files};
-use crate::cli::images::warn_if_too_large;
-use crate::cli::render::browser::{Browser, Rendered};
-use crate::cli::render::pdf::{missing_translation_error, prepare_headings_for_bookmarks};
-use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet, print_warning};
 use diagnostic::{Diagnostics, Severity};
 use generator::archive;
 use generator::site::screen::{Selection, render_screen_page};

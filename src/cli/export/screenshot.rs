@@ -1,15 +1,15 @@
 //! Turns one slide into a PNG file, as readers see it in a browser.
 
 use crate::cli::arguments::{Options, ScreenshotOptions};
-use crate::cli::build::{check_and_report, check_safe_to_overwrite};
+use crate::cli::core::build::{check_and_report, check_safe_to_overwrite};
+use crate::cli::core::fs::{disk, files};
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::print_unless_quiet;
+use crate::cli::export::browser::{self, Browser, Size, WINDOW_CHROME_HEIGHT};
+use crate::cli::export::checksum::{append_checksum_trailer, has_valid_checksum_trailer};
+use crate::cli::export::pdf::missing_translation_error;
+use crate::cli::export::pixels::Pixels;
 use crate::cli::failure::Failure;
-use crate::cli::fs::{disk, files};
-use crate::cli::render::browser::{self, Browser, Size, WINDOW_CHROME_HEIGHT};
-use crate::cli::render::pdf::missing_translation_error;
-use crate::cli::render::picture::{append_checksum_trailer, has_valid_checksum_trailer};
-use crate::cli::render::pixels::Pixels;
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::print_unless_quiet;
 use generator::site::{DeckReader, Site, SlidePage};
 
 /// Builds the deck in memory, and writes a picture of one of its slides.

@@ -1,15 +1,15 @@
 //! Turns a deck into the `lesson.zip` that a site publishes, from which the studio opens a copy.
 
 use crate::cli::arguments::Options;
+use crate::cli::core::fs::named_images::list_images_in_texts;
+use crate::cli::core::terminal::print::print_diagnostics;
 use crate::cli::failure::Failure;
-use crate::cli::fs::named_images::list_images_in_texts;
-use crate::cli::terminal::print::print_diagnostics;
-use deck::image::{self, deferred};
 use generator::archive::{self, Files};
 use generator::site::public_copy::make_public_copy;
+use generator::site::read::deck_files::to_project_files;
 use generator::site::{Inputs, Site};
+use markup::image::{self, deferred};
 use std::collections::BTreeSet;
-use workspace::deck_files::to_project_files;
 
 /// Packs what the slides of `site` need, which has been built from `inputs`.
 pub fn pack_public_source(

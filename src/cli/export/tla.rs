@@ -1,11 +1,11 @@
 //! Turns a protocol of the deck into files for another model checker.
 
 use crate::cli::arguments::Options;
+use crate::cli::core::fs::files;
+use crate::cli::core::fs::output::{OutputKind, StagedOutput};
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::{print_diagnostics, print_unless_quiet};
 use crate::cli::failure::Failure;
-use crate::cli::fs::files;
-use crate::cli::fs::output::{OutputKind, StagedOutput};
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::{print_diagnostics, print_unless_quiet};
 use diagnostic::{Diagnostic, Diagnostics, Source, has_errors, suggest};
 use generator::site::Inputs;
 use protocol::program::Program;

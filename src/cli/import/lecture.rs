@@ -1,24 +1,24 @@
 //! Turns a lecture from another program into a new deck, or adds the pages of a PDF to a deck.
 
 use crate::cli::arguments::Options;
-use crate::cli::commands::new_deck::{command_to_watch, write_deck_folder};
+use crate::cli::core::fs::{disk, files, locate};
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::{print_unless_quiet, print_warning, shell_quote};
+use crate::cli::edit::new_deck::{command_to_watch, write_deck_folder};
+use crate::cli::edit::watch::save::save_files;
 use crate::cli::failure::Failure;
-use crate::cli::fs::{disk, files, locate};
-use crate::cli::pdf_reader::{self, SlidePart, convert_pdf};
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::{print_unless_quiet, print_warning, shell_quote};
-use crate::cli::watch::save::save_files;
-use deck::image;
+use crate::cli::import::pdf_reader::{self, SlidePart, convert_pdf};
 use diagnostic::format_count_with_noun;
+use editor::Workspace;
+use editor::error::EditError;
 use generator::site::Inputs;
 use generator::site::read::files::TABLE_EXTENSIONS;
+use lecture::markdown::{MARP_SETTINGS, import_markdown};
+use lecture::pdf::{self, PdfDocument};
+use markup::image;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use workspace::Workspace;
-use workspace::error::EditError;
-use workspace::import::markdown::{MARP_SETTINGS, import_markdown};
-use workspace::import::pdf::{self, PdfDocument};
 
 /// The extensions of the files of other programs, which can all export a PDF.
 const EXPORTING_FORMATS: [&str; 8] = ["key", "odp", "pps", "ppsx", "ppt", "pptx", "tex", "typ"];

@@ -1,11 +1,11 @@
-//! Converts a PDF with the reader in `crates/pdf`.
+//! Converts a PDF with the reader in `crates/import/pdf`.
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use workspace::import::pdf::PdfDocument;
+use lecture::pdf::PdfDocument;
 
 pub use pdf_reader::{SlidePart, convert_or_ask};
 
-/// The maximum size of a PDF, in bytes. `crates/pdf` and `web/editor/pdf.js` have the same.
+/// The maximum size of a PDF, in bytes. `crates/import/pdf` and `web/editor/pdf.js` have the same.
 pub const FILE_BYTES_MAX: usize = 100 << 20;
 
 /// Returns the converted document and its warnings, or a message that follows the name of the file.

@@ -1,12 +1,12 @@
 //! Turns the trace of another tool into pages, once or whenever it changes.
 
 use crate::cli::arguments::{DEFAULT_PORT, Options, WatchOptions};
-use crate::cli::build::build_and_write_deck;
-use crate::cli::commands::trace_deck::TraceDeck;
+use crate::cli::core::build::build_and_write_deck;
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::{open_in_browser, print_diagnostics, print_unless_quiet};
+use crate::cli::edit::watch;
 use crate::cli::failure::Failure;
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::{open_in_browser, print_diagnostics, print_unless_quiet};
-use crate::cli::watch;
+use crate::cli::import::trace_deck::TraceDeck;
 use diagnostic::{Diagnostics, format_count_with_noun};
 use generator::site::BuildOptions;
 use std::path::{Path, PathBuf};

@@ -1,11 +1,11 @@
 //! Turns the trace of another tool into the content of a deck, again whenever the trace changes.
 
 use crate::cli::arguments::Options;
+use crate::cli::core::fs::disk::{self, io_failure};
+use crate::cli::core::fs::output::{OutputKind, StagedOutput};
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::print_diagnostics;
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk::{self, io_failure};
-use crate::cli::fs::output::{OutputKind, StagedOutput};
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::print_diagnostics;
 use diagnostic::escape::escape_for_terminal;
 use diagnostic::{Diagnostic, Diagnostics, Source, has_errors, report};
 use generator::archive;

@@ -2,12 +2,12 @@
 
 use crate::studio::host::Host;
 use fantoccini::key::Key;
+use generator::archive::Files;
 use serde_json::json;
 use std::fs;
 use std::path::Path;
 use support::browser::decks::{inject_error_listener, lesson_site_dir, number_on_page};
 use support::browser::engine::Browser;
-use synod::archive::Files;
 
 /// Serves the front page and these lessons below `root`.
 pub(super) fn serve(browser: &Browser, root: &str, lessons: &[&str]) -> Host {

@@ -4,12 +4,12 @@
 use crate::editor::decks::{close_editor, make_table, open_editor, read_saved, watch_text_deck};
 use crate::editor::drafts::LOCK_FILE;
 use serde_json::json;
+use simulation::rng::SeededRng;
 use std::{fs, thread};
 use support::browser::editor::{Editor, NOTES, query, thumbnail};
 use support::browser::engine::{Browser, Scripts, run_scenario};
 use support::suite::quick_or_full;
 use support::watch_process::WatchProcess;
-use synod::simulation::rng::SeededRng;
 
 const HEADER: &str = "\u{feff}title\tsubtitle\tnotes\tmore\r\n";
 /// The editor would write the spaces and the Markdown in these differently.

@@ -11,8 +11,8 @@ use support::mixed_talk::{CONTENTS, MixedTalk, NAMINGS, PRIVATE, text_of};
 pub async fn every_public_word_is_exported_and_no_private_one(_: &mut Browser) {
     let mut losses = Vec::new();
     for (seed, naming, command) in [
-        (0, 1, "pptx talk.csv --no-notes --out out.pptx"),
-        (1, 7, "pptx talk.csv --no-notes --out out.pptx"),
+        (0, 1, "pptx talk.csv --out out.pptx"),
+        (1, 7, "pptx talk.csv --out out.pptx"),
         (2, 3, "pdf talk.csv --out out.pdf"),
         (3, 4, "pdf talk.csv --print screen --out out.pdf"),
     ] {

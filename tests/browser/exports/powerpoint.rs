@@ -252,7 +252,7 @@ pub async fn answers_come_after_their_questions(_: &mut Browser) {
 pub async fn marked_lines_and_notes_are_exported(_: &mut Browser) {
     let slides = "title\tsubtitle\tnotes\nA\t```go {all|2}<br>one<br>two<br>```\tA secret\n";
     let project = create_project(&[("slides.tsv", slides)]);
-    for (option, has_notes) in [("", false), (" --no-notes", false), (" --notes", true)] {
+    for (option, has_notes) in [("", false), (" --notes", true)] {
         let summary = try_synod(&project, &format!("pptx deck.pptx{option}")).stdout;
         let summary = String::from_utf8_lossy(&summary);
         assert_eq!(summary.contains("speaker notes are left out"), !has_notes);

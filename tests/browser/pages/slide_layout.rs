@@ -6,6 +6,7 @@ use crate::player::runs::{
     click_actor, click_element, open_large_slide, open_slide_in, seek_to_end, select_tab,
 };
 use fantoccini::key::Key;
+use generator::page::{MEDIA_SIDE_PANEL, MEDIA_WIDE};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs;
@@ -14,7 +15,6 @@ use support::browser::decks::{
 };
 use support::browser::engine::Browser;
 use support::suite::quick_or_full;
-use synod::page::{MEDIA_SIDE_PANEL, MEDIA_WIDE};
 use tempfile::TempDir;
 
 /// The names of the visible panels.

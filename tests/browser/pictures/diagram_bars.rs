@@ -1,14 +1,14 @@
 //! Tests the diagram `bars` in the player.
 
 use crate::player::runs::{click_element, seek_to_end};
+use draw::layout::viewport::BESIDE_PANEL;
+use draw::storyboard::Storyboard;
 use serde_json::json;
 use support::browser::decks::{
     build_with_protocols, file_url, lesson_output_dir, number_on_page, page_file_name,
 };
 use support::browser::engine::Browser;
 use support::reference_runs::parse_scenes;
-use synod::draw::layout::viewport::BESIDE_PANEL;
-use synod::draw::storyboard::Storyboard;
 
 /// A function that serializes a diagram: its description, and its shapes with their colours.
 const SERIALIZE: &str = "((bars) => [bars.getAttribute('aria-label'), \

@@ -7,6 +7,7 @@ use crate::player::runs::{
 use crate::player::{free_play, motion, runs};
 use crate::studio::host::Host;
 use crate::{pictures, scenes, talks};
+use generator::archive::Files;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::fs;
@@ -14,7 +15,6 @@ use std::time::{Duration, Instant};
 use support::browser::decks::{build_with_settings, file_url, slide_url};
 use support::browser::engine::{Browser, TIMEOUT};
 use support::suite::quick_or_full;
-use synod::archive::Files;
 
 const BAKED_SLIDES: [u32; 15] = [1, 2, 3, 4, 5, 6, 7, 14, 15, 16, 17, 18, 19, 20, 21];
 

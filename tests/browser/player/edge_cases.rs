@@ -6,6 +6,9 @@ use crate::player::runs::{
     PICTURE_STATE, SEEK_TO_END, actor_element_script, click_actor, click_menu_item, open_slide,
     seek_to_end, select_tab,
 };
+use generator::page::embed;
+use generator::page::player::wire::json::to_non_empty_fields;
+use generator::page::player::wire::scene::{SceneMode, WireScene};
 use serde_json::json;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -13,9 +16,6 @@ use support::browser::decks::{self, HEADER, file_url, isolate_single_file, repos
 use support::browser::engine::Browser;
 use support::reference_runs::{self, ENDLESS_SCENES, LIMITS};
 use support::suite::quick_or_full;
-use synod::page::embed;
-use synod::page::player::wire::json::to_non_empty_fields;
-use synod::page::player::wire::scene::{SceneMode, WireScene};
 
 const STATUS: &str = "[role=status]";
 

@@ -1,12 +1,12 @@
 //! A web server for static files, which can be slow, allow caching, lose its network, and change
 //! addresses and pages as public hosts do.
 
+use generator::archive::Files;
 use std::io::{Read, Write};
 use std::net::{TcpListener, TcpStream};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::thread;
 use std::time::Duration;
-use synod::archive::Files;
 
 /// What a server has, and how it behaves.
 #[derive(Default)]

@@ -2,15 +2,15 @@
 
 use crate::import::imported::pdf_file_list;
 use crate::studio::host::Host;
+use diagnostic::Diagnostics;
+use editor::starter;
+use generator::archive::{self, Files};
 use serde_json::json;
 use std::ops::ControlFlow;
 use support::browser::editor::{CODE, Editor, NOTES, SLIDE, TEXT, TITLE, control, query};
 use support::browser::engine::Browser;
 use support::studio_build::read_built_studio;
-use synod::archive::{self, Files};
-use synod::diagnostic::Diagnostics;
 use synod::site::{self, Folder, Inputs};
-use synod::workspace::starter;
 
 /// Where the studio is on its website. The addresses of lessons contain `/deck/`, too.
 pub const FOLDER: &str = "/my/deck/studio/";

@@ -7,11 +7,11 @@ use crate::studio::journeys::{
     wait_until_cached,
 };
 use fantoccini::wd::WindowHandle;
+use generator::archive::Files;
 use serde_json::json;
 use support::browser::editor::{CODE, NOTES, TITLE, control, query};
 use support::browser::engine::Browser;
 use support::studio_build::read_built_studio;
-use synod::archive::Files;
 
 /// What GitHub Pages sends.
 const TEN_MINUTES: &str = "Cache-Control: max-age=600\r\n";

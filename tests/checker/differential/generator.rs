@@ -4,8 +4,8 @@
 //! fences (`when p0 > r0`), answers that only count for one serial, registers that are written
 //! once, roles of several actors, actors in registers, claims of every form.
 
+use simulation::rng::SeededRng;
 use std::fmt::{self, Display, Formatter, Write};
-use synod::simulation::rng::SeededRng;
 
 /// A protocol as text, with the settings for its search.
 #[derive(Clone)]

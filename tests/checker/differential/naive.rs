@@ -6,18 +6,18 @@
 //! it are lost at the same moment (unless a claim asks what is under way). It only ignores
 //! differences that cannot matter: the identifiers of messages, and how many have been sent.
 
+use checker::finding::Violation;
+use checker::spec::{Faults, SearchSpec};
+use protocol::claim::ClaimKind;
+use protocol::evaluate::{Message, Registers, RuntimeError};
+use protocol::program::{ClaimId, Condition, Trigger};
+use protocol::value::ActorId;
+use simulation::claims;
+use simulation::fault::Fault;
+use simulation::moves::{self, Move};
+use simulation::settle::{ACTS_MAX, Drive};
+use simulation::world::{Envelope, Step, StepOutcome, World};
 use std::collections::{BTreeMap, BTreeSet};
-use synod::checker::finding::Violation;
-use synod::checker::spec::{Faults, SearchSpec};
-use synod::protocol::claim::ClaimKind;
-use synod::protocol::evaluate::{Message, Registers, RuntimeError};
-use synod::protocol::program::{ClaimId, Condition, Trigger};
-use synod::protocol::value::ActorId;
-use synod::simulation::claims;
-use synod::simulation::fault::Fault;
-use synod::simulation::moves::{self, Move};
-use synod::simulation::settle::{ACTS_MAX, Drive};
-use synod::simulation::world::{Envelope, Step, StepOutcome, World};
 
 /// The result of an exploration.
 #[derive(Debug, Default)]

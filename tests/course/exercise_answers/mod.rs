@@ -17,13 +17,13 @@ mod sharding;
 mod transactions;
 
 use crate::course::lessons::{lesson_folders, shared_content};
+use generator::site::content::Content;
+use protocol::value::{Value, actors_in_set};
+use scene::exercise::variant::{self, Solution};
+use scene::play::Play;
 use std::collections::BTreeMap;
 use std::path::Path;
 use support::files::read_files_recursively;
-use synod::protocol::value::{Value, actors_in_set};
-use synod::scene::exercise::variant::{self, Solution};
-use synod::scene::play::Play;
-use synod::site::content::Content;
 
 /// A value without references to a program.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

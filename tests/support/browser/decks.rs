@@ -2,14 +2,14 @@
 
 use crate::binary::synod_binary;
 use crate::files::{bank_content, copy_folder, list_folder};
+use generator::page::csp;
+use generator::page::embed;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::{Arc, LazyLock, Mutex, OnceLock};
-use synod::page::csp;
-use synod::page::embed;
 
 /// Scenes of Paxos with many actors.
 const LARGE: &str = include_str!("../../player/large.toml");

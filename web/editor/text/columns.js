@@ -1,6 +1,6 @@
 /**
  * Turns the markers of columns into nested nodes, and back. The rules are those of
- * `crates/deck/src/caption/blocks.rs`.
+ * `crates/core/markup/src/caption/blocks.rs`.
  *
  * @import { Node } from "prosemirror-model"
  * @import { ParsedBlock } from "./parse.js"

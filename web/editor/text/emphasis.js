@@ -1,6 +1,6 @@
 /**
  * Turns emphasis that nobody has meant, as in `2*10*3`, back into its signs. The rule and its
- * reasons are in `crates/deck/src/markdown/emphasis.rs`.
+ * reasons are in `crates/core/markup/src/markdown/emphasis.rs`.
  *
  * @import { Token } from "markdown-it"
  */

@@ -1,6 +1,6 @@
 /**
- * Parses and writes the options of images and code, as `crates/deck/src/image/options.rs`
- * and `crates/deck/src/code/mod.rs` read them.
+ * Parses and writes the options of images and code, as `crates/core/markup/src/image/options.rs`
+ * and `crates/core/markup/src/code/mod.rs` read them.
  */
 
 /**

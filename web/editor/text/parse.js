@@ -82,7 +82,7 @@ export function parseInline(text) {
 
 /**
  * Whether a slide keeps a sign, a number or a file name of this block that Markdown would not; see
- * `crates/deck/src/markdown/as_typed.rs`. Rich text would lose it when it is saved.
+ * `crates/core/markup/src/markdown/as_typed.rs`. Rich text would lose it when it is saved.
  *
  * @param {string} source @param {Token[]} tokens
  */

@@ -11,7 +11,7 @@ import { parseCodeOptions } from "./options.js";
 /** The link targets outside the deck that Synod allows. */
 export const EXTERNAL_URL = /^(https?:\/\/|mailto:)\S/i;
 
-/** The kinds of boxes, as in `crates/deck/src/markdown/markers.rs`. */
+/** The kinds of boxes, as in `crates/core/markup/src/markdown/markers.rs`. */
 export const BOX_KINDS = ["note", "tip", "important", "warning", "caution"];
 
 export const schema = new Schema({

@@ -1,6 +1,6 @@
 /**
  * Turns Synod's dialect of Markdown into tokens. The rules that are added to markdown-it follow
- * `crates/deck/src/markdown/`.
+ * `crates/core/markup/src/markdown/`.
  *
  * @import { StateBlock, StateCore, StateInline } from "markdown-it"
  */

@@ -1,7 +1,7 @@
 /**
  * Draws the bars of the run that a reader plays. It finds them like
- * crates/scene/src/diagram/bars/mod.rs, and draws them like
- * crates/draw/src/diagram/bars/, on the lanes from the build.
+ * crates/core/scene/src/diagram/bars/mod.rs, and draws them like
+ * crates/core/draw/src/diagram/bars/, on the lanes from the build.
  *
  * @import { Actor, Expr, Happening, Scene, World } from "../types.js"
  * @import { StartDiagram, Tools } from "./types.js"

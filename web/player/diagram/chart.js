@@ -1,6 +1,6 @@
 /**
- * Draws a number over the course of any run, like crates/scene/src/diagram/chart.rs and
- * crates/draw/src/diagram/chart/. The axes grow if the run goes beyond the story.
+ * Draws a number over the course of any run, like crates/core/scene/src/diagram/chart.rs and
+ * crates/core/draw/src/diagram/chart/. The axes grow if the run goes beyond the story.
  *
  * @typedef {object} Settings
  * @property {string} title
@@ -17,7 +17,7 @@
  * @import { StartDiagram, Tools } from "./types.js"
  */
 
-/** See crates/draw/src/diagram/chart/. */
+/** See crates/core/draw/src/diagram/chart/. */
 const NUMBER_CHARS = 2;
 const LEAD = 14;
 const DESCRIBED_MAX = 12;

@@ -1,6 +1,6 @@
 /**
- * Updates a grid of lists from a moment of a run. crates/draw/src/diagram/grid/ draws
- * it, and crates/scene/src/diagram/grid/ reads the same rows.
+ * Updates a grid of lists from a moment of a run. crates/core/draw/src/diagram/grid/ draws
+ * it, and crates/core/scene/src/diagram/grid/ reads the same rows.
  *
  * The number of cells is fixed, and longer lists scroll through them. A position counts the cells
  * from 0; an index counts the entries of a list from 1.

@@ -1,6 +1,6 @@
 /**
- * Colours the places of a ring by their owners, like crates/scene/src/diagram/ring.rs and
- * crates/draw/src/diagram/ring/. Places are identified by their index, which is 0 at
+ * Colours the places of a ring by their owners, like crates/core/scene/src/diagram/ring.rs and
+ * crates/core/draw/src/diagram/ring/. Places are identified by their index, which is 0 at
  * the top.
  *
  * @typedef {object} Settings

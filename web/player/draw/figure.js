@@ -1,6 +1,6 @@
 /**
  * Updates the figure of an actor: what its registers hold, whether it is up, and what a click does.
- * crates/draw/src/parts/figure.rs draws the figure.
+ * crates/core/draw/src/parts/figure.rs draws the figure.
  *
  * @import { ActorSlots } from "../../shared/api.js"
  * @import { Act, Actor, Happening, Held, Parts, Scene } from "../types.js"
@@ -315,7 +315,7 @@ export class Figure {
 }
 
 /**
- * Shows the value of a register, as crates/draw/src/parts/figure.rs does: as text, or as
+ * Shows the value of a register, as crates/core/draw/src/parts/figure.rs does: as text, or as
  * a row of dots for the members of a set.
  * @type {(label: Element, value: any, words: string) => void}
  */
@@ -336,7 +336,7 @@ function write(label, value, words) {
 
 /**
  * What stands in the place of a dash if the deck has a name for `none`, as in
- * crates/scene/src/display.rs.
+ * crates/core/scene/src/display.rs.
  * @type {(label: Element, value: any, words: string) => string | undefined}
  */
 function placeholderOf(label, value, words) {

@@ -1,6 +1,6 @@
 /**
  * Finds the colour of a label in a diagram, like `fill_of_label` in
- * crates/draw/src/diagram/label_colour.rs.
+ * crates/core/draw/src/diagram/label_colour.rs.
  *
  * @import { Palette } from "./palette.js"
  */

@@ -1,7 +1,7 @@
 /**
  * Shows the values that an event of the reader's own run has replaced: before their successors, or
  * else beside their card. The frames of the story have their own, from
- * crates/draw/src/frame/replaced.rs.
+ * crates/core/draw/src/frame/replaced.rs.
  *
  * @import { Rect } from "../../shared/api.js"
  * @import { AnnotatedMoment, Happening } from "../types.js"

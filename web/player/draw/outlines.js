@@ -1,6 +1,6 @@
 /**
  * Marks sets of actors with brackets or halos, in the step that is about them. The frames
- * of the story have their own, from crates/draw/src/frame/outline.rs.
+ * of the story have their own, from crates/core/draw/src/frame/outline.rs.
  *
  * @import { ActorSlots, Point, Rect } from "../../shared/api.js"
  * @import { Actor, Happening, Moment, Scene, World } from "../types.js"
@@ -53,7 +53,7 @@ function findOutlines(scene, world, owners, figures) {
 }
 
 /**
- * The bracket beside some actors of a lane, as in crates/draw/src/parts/bracket.rs.
+ * The bracket beside some actors of a lane, as in crates/core/draw/src/parts/bracket.rs.
  * @type {(cards: Rect[], side: Point, level: number, letter: number) => Element}
  */
 function drawBracket(cards, side, level, letter) {

@@ -1,5 +1,5 @@
 /**
- * Looks up the colours of values, like crates/scene/src/picture/colours/palette.rs.
+ * Looks up the colours of values, like crates/core/scene/src/picture/colours/palette.rs.
  *
  * @import { Actor, Envelope, Scene } from "../types.js"
  * @import { Colours } from "../simulation/decode.js"

@@ -1,5 +1,5 @@
 /**
- * Draws a run as the picture of a slide, like crates/draw/src/diagram/sequence_diagram/:
+ * Draws a run as the picture of a slide, like crates/core/draw/src/diagram/sequence_diagram/:
  * a line for each actor, along which time runs, with the values that change at each event, and an
  * arrow for each message.
  *

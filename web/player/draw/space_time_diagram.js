@@ -1,6 +1,6 @@
 /**
  * Draws events as a space-time diagram, like
- * crates/draw/src/diagram/space_time_diagram.rs does for the demo.
+ * crates/core/draw/src/diagram/space_time_diagram.rs does for the demo.
  *
  * @import { Actor, Envelope, Happening, Held, Scene, Told, Verdict } from "../types.js"
  */

@@ -1,6 +1,6 @@
 /**
  * Chooses the set whose progress each actor shows. `list_tallies` in
- * crates/bake/src/shots/views.rs does the same for baked runs.
+ * crates/core/bake/src/shots/views.rs does the same for baked runs.
  *
  * @import { TallyData } from "../../shared/api.js"
  * @import { Scene, World } from "../types.js"

@@ -1,6 +1,6 @@
 /**
  * Draws a message as a dot, and perhaps as a label on an arrow. It looks like those of
- * crates/draw/src/parts/messages.rs.
+ * crates/core/draw/src/parts/messages.rs.
  *
  * @import { Point, Rect } from "../../shared/api.js"
  * @import { Envelope, Scene } from "../types.js"

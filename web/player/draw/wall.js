@@ -3,7 +3,7 @@
  *
  * The wall is as far from the nearest actor or wire of one side as from that of the other. So it
  * winds between the two groups wherever they stand, and crosses no actor and no link that works.
- * The frames of the story have their own, from crates/draw/src/frame/wall.rs.
+ * The frames of the story have their own, from crates/core/draw/src/frame/wall.rs.
  *
  * @import { Actor, World } from "../types.js"
  * @import { Point, Rect } from "../../shared/api.js"

@@ -1,6 +1,6 @@
 /**
  * Writes and reads the link that a student hands in.
- * crates/scene/src/homework/hand_in.rs describes its format, and grades it.
+ * crates/core/scene/src/homework/hand_in.rs describes its format, and grades it.
  */
 
 /** FNV-1a of the UTF-8 bytes. @param {string} text */

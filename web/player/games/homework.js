@@ -293,7 +293,7 @@ class Assignment {
 
 /**
  * Renumbers each `server(2)` in the goal, like `renumber_actors` in
- * crates/scene/src/homework/renumber.rs.
+ * crates/core/scene/src/homework/renumber.rs.
  * @type {(scene: Scene, goalJson: string, permutation: number[]) => Partial<SceneData>}
  */
 function renumberGoal({ actors }, goalJson, permutation) {

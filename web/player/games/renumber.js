@@ -1,6 +1,6 @@
 /**
  * Renumbers the actors that the texts of a slide name: "server 2", "S2", or "servers 1 and 3". The
- * build refuses other ways to name them, in crates/scene/src/homework/actor_names.rs.
+ * build refuses other ways to name them, in crates/core/scene/src/homework/actor_names.rs.
  *
  * @import { Scene } from "../types.js"
  */

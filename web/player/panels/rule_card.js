@@ -1,6 +1,6 @@
 /**
  * Shows one group of rules on the card beside the picture, with the marks of an event.
- * crates/generator/src/rules/view.rs writes the groups, and marks them likewise for paper.
+ * crates/core/generator/src/rules/view.rs writes the groups, and marks them likewise for paper.
  *
  * @import { Happening, Scene } from "../types.js"
  * @import { Line, Trace } from "../simulation/trace.js"

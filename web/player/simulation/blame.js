@@ -14,7 +14,7 @@
 import { same, valueOrMissing } from "./evaluate.js";
 import { asClaimAboutEach } from "./syntax.js";
 
-/** What somebody holds who has not decided; see crates/scene/src/picture/frames/overlay.rs. */
+/** What somebody holds who has not decided; see crates/core/scene/src/picture/frames/overlay.rs. */
 const NO_VALUES = [null, "nothing", "nobody", "undecided"];
 
 /** @type {(world: World, value: Read) => any} */

@@ -231,7 +231,7 @@ function decodeConclusion([condition, say, isFinal]) {
   return { condition, say, isFinal };
 }
 
-// The program. No types are generated for it; see crates/protocol/src/program.rs.
+// The program. No types are generated for it; see crates/core/protocol/src/program.rs.
 
 /** @type {(wire: any) => Program} */
 function decodeProgram(wire) {

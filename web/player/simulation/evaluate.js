@@ -1,5 +1,5 @@
 /**
- * Evaluates expressions and rules, in the same way as crates/protocol/src/eval_expr.rs and
+ * Evaluates expressions and rules, in the same way as crates/core/protocol/src/eval_expr.rs and
  * evaluate.rs.
  *
  * An actor is an object from `scene.actors`, a set is an array of them in order, and a list is an
@@ -77,7 +77,7 @@ const numbers = (does) => (a, b) => does(numeric(a), numeric(b));
 
 /** @typedef {Record<string, (a: any, b: any, scene: Scene) => Value>} Functions */
 
-/** The operators, by their names in crates/protocol/src/ast.rs. @type {Functions} */
+/** The operators, by their names in crates/core/protocol/src/ast.rs. @type {Functions} */
 const OPERATORS = {
   Equal: same,
   Unequal: (a, b) => !same(a, b),
@@ -93,7 +93,7 @@ const OPERATORS = {
   In: (a, b) => actual(a) && members(b).includes(a),
 };
 
-/** The functions, by their names in crates/protocol/src/builtin.rs. @type {Functions} */
+/** The functions, by their names in crates/core/protocol/src/builtin.rs. @type {Functions} */
 export const FUNCTIONS = {
   Count: (a) => asked(a).length,
   Majority: (a) => (asked(a).length >> 1) + 1,
@@ -138,7 +138,7 @@ export function constantOf(scene, constant) {
 
 /**
  * Turns the parts of an expression into a function that computes it, by the names of `Expr` in
- * crates/protocol/src/program.rs.
+ * crates/core/protocol/src/program.rs.
  * @type {Record<string, (parts: any) => Computation>}
  */
 export const EXPRESSIONS = {
@@ -398,7 +398,7 @@ export const joined = (all) =>
     : `${all[0]}`;
 
 /**
- * A value in a sentence, formatted as in crates/protocol/src/format.rs: actors of the same role
+ * A value in a sentence, formatted as in crates/core/protocol/src/format.rs: actors of the same role
  * share its name, as in `acceptors 1 and 3`, and a dash in a list stands for nothing.
  * @type {(value: any) => string}
  */
@@ -435,7 +435,7 @@ export const text = (parts, frame, instead) =>
       expr ? attempt(() => spoken(value(expr, frame)), () => instead) : words)
     .join("");
 
-/** The text for a value that cannot be computed; the same as in crates/protocol/src/format.rs. */
+/** The text for a value that cannot be computed; the same as in crates/core/protocol/src/format.rs. */
 export const MISSING = "—";
 
 /** A text as the picture shows it, with a dash for each `none`. @type {(text: string) => string} */
@@ -476,7 +476,7 @@ export function effect({ body }, frame) {
     const of = (/** @type {Expr} */ expr) => value(expr, inside);
 
     /**
-     * What each statement does, by the names of `Instruction` in crates/protocol/src/program.rs.
+     * What each statement does, by the names of `Instruction` in crates/core/protocol/src/program.rs.
      * @type {{ [Kind in Statement["kind"]]: (statement: Statement & { kind: Kind }) => void }}
      */
     const INSTRUCTIONS = {

@@ -1,6 +1,6 @@
 /**
  * The faults that can happen in a run. Their table is part of the page and is described in
- * crates/simulation/src/fault.rs. Their effects are in world.js.
+ * crates/core/simulation/src/fault.rs. Their effects are in world.js.
  *
  * @import { Act, Scene } from "../types.js"
  */

@@ -1,6 +1,6 @@
 /**
  * Finds out whether a run has ended only because of a limit in its protocol, like
- * crates/simulation/src/limit.rs.
+ * crates/core/simulation/src/limit.rs.
  *
  * @import { Happening, Scene, Timeline, Trigger } from "../types.js"
  */

@@ -1,6 +1,6 @@
 /**
  * Converts between runs and link fragments such as `#run=0/0a3.400k5/1200_2.x4f`, in the same
- * format as crates/scene/src/play/link.rs. The labels of struck-out lines come after the
+ * format as crates/core/scene/src/play/link.rs. The labels of struck-out lines come after the
  * time, if they differ from those that the scene leaves out: `/adopt.fence`, or `/.` if none is
  * struck out. So do other numbers: `/N5-4-2`.
  *

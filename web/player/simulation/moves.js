@@ -26,7 +26,7 @@
 
 /**
  * The time between two moves where readers deliver messages; the same as in
- * crates/scene/src/run/dare.rs.
+ * crates/core/scene/src/run/dare.rs.
  */
 export const MOVE_MS = 1000;
 

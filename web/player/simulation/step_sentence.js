@@ -1,6 +1,6 @@
 /**
  * Describes a step of a rule that has no sentence of its own, like
- * crates/protocol/src/step_sentence.rs.
+ * crates/core/protocol/src/step_sentence.rs.
  *
  * @import { BareEvent, Envelope, Scene, Statement, Value } from "../types.js"
  */

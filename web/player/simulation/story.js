@@ -1,5 +1,5 @@
 /**
- * Turns events into sentences, like crates/story/src/sentences.rs does for the demo.
+ * Turns events into sentences, like crates/core/story/src/sentences.rs does for the demo.
  *
  * @import { Actor, Envelope, Happening, Scene, Story, Timeline, Told, Verdict } from "../types.js"
  */

@@ -8,7 +8,7 @@
 const NEVER = { condition: { Value: { Truth: false } } };
 
 /**
- * A role without the lines with some labels, like crates/protocol/src/ablation.rs: a register no
+ * A role without the lines with some labels, like crates/core/protocol/src/ablation.rs: a register no
  * longer survives a crash, a rule never runs and no message waits for it, a guard always holds, and
  * a statement does nothing. Rules and registers keep their positions.
  * @type {(role: Role, labels: number[]) => Role}
@@ -57,7 +57,7 @@ function actorsOf({ program, cast, initials }) {
   program.roles.forEach(({ name, called, registers, rules, outside, plural }, role) => {
     const { one, many, names: own = [] } = called || { one: name, many: plural };
     for (let number = 1; number <= cast[role]; number++) {
-      // Like crates/protocol/src/format.rs: the only actor of a role needs no number.
+      // Like crates/core/protocol/src/format.rs: the only actor of a role needs no number.
       const isUnique = called && cast[role] === 1;
       const numbered = cast[role] === 1 ? one : `${one} ${number}`;
       const names = { name: own[number - 1] || numbered, plural: many };

@@ -1,5 +1,5 @@
 /**
- * Chooses the event whose rule is worth showing, like crates/scene/src/picture/frames/beats.rs, and
+ * Chooses the event whose rule is worth showing, like crates/core/scene/src/picture/frames/beats.rs, and
  * finds the comparison for which an actor has refused a message.
  *
  * @import { Beat, Happening, Scene } from "../types.js"

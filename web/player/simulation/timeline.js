@@ -1,5 +1,5 @@
 /**
- * Turns a seed and timed clicks into a run, like crates/simulation/src/timeline.rs. There is one
+ * Turns a seed and timed clicks into a run, like crates/core/simulation/src/timeline.rs. There is one
  * queue, ordered by time in whole milliseconds and then by sequence number. This module uses no
  * clock, and only the random numbers that the page carries.
  *
@@ -56,7 +56,7 @@ const toStep = (next) => (next === "handle" ? next : "do");
 
 /**
  * A run, as far as it has been simulated. The methods are roughly in the order of their twins in
- * crates/simulation/src/timeline.rs.
+ * crates/core/simulation/src/timeline.rs.
  */
 export class Timeline {
   /** The time up to which it has been simulated. */

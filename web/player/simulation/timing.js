@@ -1,6 +1,6 @@
 /**
  * How long messages travel and actions wait, and what chance chooses, like
- * crates/simulation/src/timing.rs. Everything depends on the numbers of a seed, and on how often
+ * crates/core/simulation/src/timing.rs. Everything depends on the numbers of a seed, and on how often
  * something has happened before.
  *
  * @import { Actor, Envelope } from "../types.js"

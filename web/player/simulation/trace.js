@@ -1,6 +1,6 @@
 /**
  * Turns an event into marks on the lines of its rules: which ran, and what each condition saw.
- * crates/scene/src/pseudocode/tracer.rs does the same for paper.
+ * crates/core/scene/src/pseudocode/tracer.rs does the same for paper.
  *
  * The simulation keeps only the result of a rule, so the rule is run again here, on the state
  * before the event. If an acceptor that has promised 2 gets the serial 1, its guard

@@ -1,6 +1,6 @@
 /**
  * Finds the claims that a run violates and the goals that it reaches, like
- * crates/scene/src/play/verdict.rs.
+ * crates/core/scene/src/play/verdict.rs.
  *
  * @import { Actor, Constant, Envelope, Expr, Happening, Moment, Never, Register, Scene, Value,
  *   Read, Verdict, World } from "../types.js"

@@ -1,4 +1,4 @@
-/** The constants of both narrators. crates/bake/src/narrator.rs explains them. */
+/** The constants of both narrators. crates/core/bake/src/narrator.rs explains them. */
 // Generated from the Rust types. After changing one, run:
 //     UPDATE_EXPECT=1 cargo test --lib script_types
 

@@ -3,7 +3,7 @@
  *
  * A click during a beat is usually meant for its end. But where actors act by themselves, the time
  * of a click matters: a reader who clicks a second client while the first one's request is on its
- * way wants the two to race. crates/bake/src/races.rs follows the same rule.
+ * way wants the two to race. crates/core/bake/src/races.rs follows the same rule.
  *
  * @import { Actor, Run, Scene } from "../types.js"
  */

@@ -1,6 +1,6 @@
 /**
  * Outlines the actors that a sentence is about, and lets the others recede. For still pictures,
- * `draw_highlights` in crates/draw/src/parts/drawing.rs chooses the same ones.
+ * `draw_highlights` in crates/core/draw/src/parts/drawing.rs chooses the same ones.
  *
  * @import { Focus } from "../../shared/api.js"
  */

@@ -1,6 +1,6 @@
 /**
  * Looks up the layout that the picture has at the moment. All places come from the build:
- * see crates/draw/src/stage/for_player.rs.
+ * see crates/core/draw/src/stage/for_player.rs.
  *
  * @import { PlayerLayout, PictureData, Point, Rect } from "../../shared/api.js"
  *

@@ -2,9 +2,8 @@
 //! footer and logo that they share.
 //!
 //! Authors write one row per slide, often in a spreadsheet. They choose their own names for the
-//! columns, copy and hide rows, and fill the cells with Markdown, formulas or pasted HTML. This
-//! package works out what they mean, so that later stages get a [`Deck`] with finished HTML, and
-//! never have to look at a cell.
+//! columns, and copy and hide rows. This package works out what they mean, so that later stages get
+//! a [`Deck`] with finished HTML, and never have to look at a cell.
 //!
 //! # Example
 //!
@@ -21,9 +20,7 @@
 //!    which is the text below the picture.
 //! 2. [`slides`] puts the row in its place, names its page `15.html`, and checks that the deck has
 //!    a scene called `prepare`.
-//! 3. [`markdown`] prepares each text, and [`caption`] parses it and writes HTML. `**phase 1**`
-//!    becomes `<strong>phase 1</strong>`. The class `proposer` names a role, so that word gets the
-//!    colour that proposers have in the picture.
+//! 3. The package `markup` turns each text into HTML.
 //!
 //! The result is a [`Slide`]. It only has the name of its scene, which other packages run and draw.
 //!
@@ -36,32 +33,21 @@
 //!
 //! # Where to read on
 //!
-//! Start with [`slides::parse_slides`], and then read [`caption`], which calls on [`formula`],
-//! [`code`] and [`image`]. [`settings`] parses `deck.toml`, and [`measure`] computes the widths of
-//! texts for the packages that lay out pictures.
+//! Start with [`slides::parse_slides`]. [`settings`] parses `deck.toml`.
 
-pub mod caption;
-pub mod code;
 pub mod columns;
-pub mod formula;
-pub mod image;
-pub mod links;
-pub mod markdown;
-pub mod measure;
 pub mod settings;
 pub mod slides;
 pub mod title;
-pub mod value_names;
 mod whole_number;
 
-pub use crate::caption::sanitizer::{OWN_COLOUR_CLASSES, ROLES};
 pub use crate::columns::Group;
 
-use crate::caption::{Caption, CaptionContext};
-use crate::image::Image;
 use crate::settings::Settings;
 use crate::slides::{Slide, Slides};
 use diagnostic::{Diagnostic, Diagnostics};
+use markup::caption::{Caption, CaptionContext};
+use markup::image::Image;
 use std::collections::BTreeMap;
 use table::toml_reader::Spanned;
 use table::tsv::Cell;
@@ -160,7 +146,7 @@ fn render_footer(
         text: &footer.value,
         span: footer.span.clone(),
     };
-    caption::render_inline_markdown(&cell, captions, diagnostics)
+    markup::caption::render_inline_markdown(&cell, captions, diagnostics)
 }
 
 /// Returns the CSS rule that shows the logo. Reports an image that cannot be used.

@@ -2,9 +2,10 @@
 //! colour, logo and footer, and the names and looks of its roles.
 
 use crate::columns::uses::SlideSchema;
-use crate::formula::macros::Macros;
 use diagnostic::reader::Reader;
 use diagnostic::{Diagnostics, Source, suggest, truncate_for_message};
+use markup::formula::macros::Macros;
+use markup::value_names::ValueSetting;
 use protocol::analysis::names::default_plural;
 use protocol::program::RoleName;
 use std::sync::Arc;
@@ -84,17 +85,6 @@ pub struct Settings {
     pub roles: Vec<RoleSettings>,
     /// The colours and forms of values, in the order written.
     pub values: Vec<ValueSetting>,
-}
-
-/// An entry of the table `[value]`: how pictures show a word.
-#[derive(Clone, Debug)]
-pub struct ValueSetting {
-    /// The word.
-    pub word: Spanned<String>,
-    /// The name of its colour or form.
-    pub style: Option<Spanned<String>>,
-    /// Its display name.
-    pub name: Option<String>,
 }
 
 /// The maximum number of characters in the name of a role, so that it fits the picture.

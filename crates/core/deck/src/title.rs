@@ -1,12 +1,12 @@
 //! Turns the table of slides into a title for a deck whose settings have none.
 
 use crate::columns::SlideColumn;
-use crate::markdown::br_tags_to_newlines;
-use crate::markdown::emphasis::find_literal_signs;
-use crate::markdown::html_to_markdown::convert_html_in_line;
 use crate::slides::list_raw_slides;
 use crate::slides::slide_table::JoinedTable;
 use diagnostic::{Diagnostic, Diagnostics};
+use markup::markdown::br_tags_to_newlines;
+use markup::markdown::emphasis::find_literal_signs;
+use markup::markdown::html_to_markdown::convert_html_in_line;
 use pulldown_cmark::{Event, Parser};
 
 /// The maximum length of such a title, in characters. Every page repeats it.

@@ -1,6 +1,6 @@
 //! Percentages, counts as lengths, and one way to format fractions in all pictures and CSS.
 
-use deck::measure;
+use markup::measure;
 use std::ops::{Add, Div, Mul, Neg, Sub};
 
 /// A length relative to another one, most often to the font size.

@@ -1,11 +1,22 @@
 //! Replaces values with the display names that `[value]` in `deck.toml` gives them.
 
-use crate::settings::ValueSetting;
 use protocol::program::{Instruction, Program, Statement, TextPart};
+use table::toml_reader::Spanned;
 use table::translation::Translation;
 
 /// The key in `[value]` that names the absence of a value.
 pub const NONE: &str = "none";
+
+/// An entry of the table `[value]`: how pictures show a word.
+#[derive(Clone, Debug)]
+pub struct ValueSetting {
+    /// The word.
+    pub word: Spanned<String>,
+    /// The name of its colour or form.
+    pub style: Option<Spanned<String>>,
+    /// Its display name.
+    pub name: Option<String>,
+}
 
 /// The values that have a display name.
 #[derive(Clone, Debug, Default)]

@@ -21,8 +21,8 @@ use crate::run::Run;
 use crate::run::search_results::{RunBuilder, SceneSearchResults, build_variant_run};
 use crate::texts::SceneTexts;
 use crate::{ParsedScene, Picture, Scene};
-use deck::settings::ValueSetting;
 use diagnostic::Diagnostics;
+use markup::value_names::ValueSetting;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

@@ -5,7 +5,7 @@ use crate::channels;
 use crate::display::placeholder_for;
 use crate::play::Play;
 use crate::{DisplayRegister, ValueForm};
-use deck::measure::bold_text_width;
+use markup::measure::bold_text_width;
 use protocol::cluster::Cluster;
 use protocol::evaluate::{Message, initial_registers};
 use protocol::format::{self, replace_none_with_dash};

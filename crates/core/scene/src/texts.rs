@@ -2,8 +2,8 @@
 
 use crate::ParsedScene;
 use crate::exercise::Exercise;
-use deck::caption::Caption;
-use deck::caption::tree::Kind;
+use markup::caption::Caption;
+use markup::caption::tree::Kind;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use story::Beat;

@@ -1,7 +1,7 @@
 //! Checks whether a run is a counterexample to an `eventually` claim: a lasso, which ends in a fair
 //! loop without the goal, or a run after which nothing more has to happen.
 //!
-//! `crates/checker/src/eventually.rs` searches for such runs, and defines which ones are fair.
+//! `crates/core/checker/src/eventually.rs` searches for such runs, and defines which ones are fair.
 
 use crate::claims::evaluate_per_binding_in_world;
 use crate::story_timing::will_be_lost_on_arrival;

@@ -135,7 +135,7 @@ pub fn to_toml_string_literal(text: &str) -> String {
 
 /// Escapes `text` for a double-quoted TOML string. With `is_multiline`, line feeds stay as they
 /// are.
-pub(crate) fn escape_for_toml_string(text: &str, is_multiline: bool) -> String {
+pub fn escape_for_toml_string(text: &str, is_multiline: bool) -> String {
     let mut escaped = String::with_capacity(text.len());
     for ch in text.chars() {
         match ch {

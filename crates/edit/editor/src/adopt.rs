@@ -3,7 +3,6 @@
 //! Afterwards, numbers only name pages, and no scene minds being unused. So rows can be inserted,
 //! deleted, copied and renumbered without opening another file.
 
-use crate::deck_files::SETTINGS_FILE;
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::starter::Lesson;
@@ -13,10 +12,11 @@ use deck::columns::uses::SlideSchema;
 use deck::settings::Numbering;
 use diagnostic::{Diagnostics, has_errors};
 use generator::archive::Files;
+use generator::site::read::deck_files::SETTINGS_FILE;
 use generator::site::{Inputs, TABLE_PATH_ENTRY, is_slide_table};
+use patch::toml_value::KeyValue;
 use scene::schema::SceneKey;
 use table::change::Change;
-use table::toml_value::KeyValue;
 
 /// A lesson with an author's table in it.
 pub struct AdoptedTable {

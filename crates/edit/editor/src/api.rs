@@ -26,11 +26,11 @@ use crate::edit::violation::ViolationSearch;
 use crate::error::EditError;
 use crate::exercise_choices::ExerciseChoices;
 use crate::ide::code::{CodeRequest, CodeResponse};
-use crate::import::pdf::PdfDocument;
 use crate::outline::HistoryStatus;
 use crate::outline::Outline;
 use crate::scene_form::FormKey;
 use crate::slide_tracker::SlideId;
+use lecture::pdf::PdfDocument;
 use serde::{Deserialize, Serialize};
 
 /// A request, together with what any request can say.

@@ -4,8 +4,8 @@
 //! `{ paid = "$0" }`. A control that cannot show a value would overwrite it at the next keystroke.
 //! So it is replaced by one that can, or else by one that changes nothing.
 
+use patch::toml_value::KeyValue;
 use serde::Serialize;
-use table::toml_value::KeyValue;
 
 /// The ways to enter a value.
 #[derive(Clone, Debug, Serialize)]

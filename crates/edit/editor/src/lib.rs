@@ -44,7 +44,6 @@ macro_rules! embed {
 
 pub mod adopt;
 pub mod api;
-pub mod deck_files;
 pub mod edit;
 pub mod error;
 pub mod exercise_choices;
@@ -52,7 +51,6 @@ pub mod export;
 mod form_control;
 pub mod history;
 pub mod ide;
-pub mod import;
 pub mod live;
 mod merge;
 pub mod offer;

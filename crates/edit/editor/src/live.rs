@@ -4,18 +4,18 @@
 //! **Invariant:** a script that the deck brings never gets the token with which files are changed.
 //! The editor shows pages that are built without such scripts.
 
-use crate::deck_files::is_style_or_words;
 use crate::error::Problem;
 use crate::parsed::page_file_name;
 use crate::problems;
 use crate::rebuild::{Build, ErrorReport, SearchStatus};
 use anstream::adapter::strip_str;
-use deck::code::highlight::escape_html;
 use diagnostic::report;
 use generator::page::chunks::Contents;
 use generator::page::csp;
 use generator::site::preview::{self, Preview, PreviewPage};
+use generator::site::read::deck_files::is_style_or_words;
 use generator::site::{Inputs, Progress, Site};
+use markup::code::highlight::escape_html;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};

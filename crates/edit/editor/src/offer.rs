@@ -4,7 +4,7 @@ use crate::merge::match_rows::{Row, list_destinations, list_moved_rows, match_ro
 use crate::merge::text::find_differences;
 use crate::merge::{FileMerger, decode};
 use deck::columns::SlideColumn;
-use deck::markdown::br_tags_to_newlines;
+use markup::markdown::br_tags_to_newlines;
 use serde::Serialize;
 use similar::{Algorithm, DiffTag, capture_diff_slices};
 use std::collections::BTreeSet;

@@ -2,20 +2,21 @@
 //!
 //! It is read from the table, so it also has hidden slides, and works while the deck has errors.
 
-use crate::deck_files::{SETTINGS_FILE, protocol_name};
 use crate::offer::Offer;
 use crate::parsed::ParsedDeck;
-use crate::slice::{SCENES_FILE, decode_text_file};
+use crate::slice::decode_text_file;
 use crate::slide_tracker::SlideId;
 use deck::columns::{CellType, SlideColumn};
-use deck::markdown;
 use deck::slides::RawSlide;
 use generator::site::Inputs;
+use generator::site::read::deck_files::SCENES_FILE;
+use generator::site::read::deck_files::{SETTINGS_FILE, protocol_name};
 use generator::site::read::files::translation_languages;
+use markup::markdown;
 use scene::schema::SceneKey;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
-use table::toml_patch::{KeyedString, find_toml_strings};
+use table::toml_strings::{KeyedString, find_toml_strings};
 use table::translation::Translation;
 
 /// The slides and settings of a deck.

@@ -1,18 +1,19 @@
 //! Turns diagnostics into problems, which the editor can place on a slide and offer to fix.
 
-use crate::deck_files::SETTINGS_FILE;
 use crate::error::{Problem, Replacement};
 use crate::ide::diagnostics::suggested_replacements;
-use crate::slice::SCENES_FILE;
 use anstream::adapter::strip_str;
 use deck::columns::COLUMNS;
 use deck::slides::slide_table::JoinedTable;
 use diagnostic::report::{self, RENDERED_MAX};
 use diagnostic::{Diagnostic, Severity, Span};
+use generator::site::read::deck_files::SCENES_FILE;
+use generator::site::read::deck_files::SETTINGS_FILE;
 use generator::site::{Folder, is_slide_table};
+use patch::toml_patch::find_keys_at;
 use scene::schema::SceneKey;
 use story::errors::WITHOUT_STORY_HELP;
-use table::toml_patch::{find_keys_at, find_toml_strings};
+use table::toml_strings::find_toml_strings;
 use verify::authoring::story_source::CHANGES;
 
 // The positions in a path of keys such as `scene.NAME.story.SENTENCE.callouts.TARGET`.

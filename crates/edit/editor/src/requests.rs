@@ -12,8 +12,7 @@ use crate::edit::slides::{LessonSlides, SlideEdit};
 use crate::edit::{Edit, accept, claims, image, keys, shortest_path, slides, story, violation};
 use crate::error::EditError;
 use crate::exercise_choices::list_exercise_choices;
-use crate::ide::{code, hover_docs};
-use crate::import::pdf::PdfDocument;
+use crate::ide::code;
 use crate::offer::Answer;
 use crate::outline::{Outline, build_outline};
 use crate::parsed::{ParsedDeck, page_file_name, split_page_path};
@@ -21,7 +20,8 @@ use crate::slide_tracker::SlideId;
 use crate::transaction::{FileChange, SaveChanges, Transaction};
 use crate::validate::validate_transaction;
 use crate::{Workspace, scene_form, slice};
-use table::toml_value::KeyValue;
+use lecture::pdf::PdfDocument;
+use patch::toml_value::KeyValue;
 
 /// What an envelope says besides its request, and the host's function for saving.
 struct Context<'a, 'w> {
@@ -176,7 +176,7 @@ impl Workspace {
                 diagram: image::render_diagram(&self.inputs, &file),
             },
             Request::Reference => Response::Reference {
-                html: hover_docs::language_reference_html(),
+                html: crate::ide::language_page::language_reference_html(),
             },
 
             Request::SetCell(request) => {

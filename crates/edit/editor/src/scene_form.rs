@@ -1,14 +1,17 @@
 //! Turns the schema of scenes into a form: one control for each key, with the choices that this
 //! scene offers. A key that is not mentioned here gets the control for its type.
 
-use crate::deck_files::{SETTINGS_FILE, protocol_name};
 use crate::exercise_choices::{ExerciseChoices, list_exercise_choices};
 use crate::form_control::{Control, fit_control};
 use crate::parsed::ParsedDeck;
-use crate::slice::{SCENES_FILE, decode_text_file};
+use crate::slice::decode_text_file;
 use deck::Group;
 use draw::style::look::{SHAPES, colour_names};
 use generator::site::Inputs;
+use generator::site::read::deck_files::SCENES_FILE;
+use generator::site::read::deck_files::{SETTINGS_FILE, protocol_name};
+use patch::toml_patch::read_value;
+use patch::toml_value::KeyValue;
 use protocol::analysis::names::default_plural;
 use protocol::claim::ClaimKind;
 use protocol::program::{Expr, Program, Register, Role};
@@ -21,8 +24,6 @@ use scene::schema::{ProtocolUse, SceneKey, ValueType};
 use serde::Serialize;
 use simulation::fault::FAULTS;
 use std::collections::BTreeSet;
-use table::toml_patch::read_value;
-use table::toml_value::KeyValue;
 
 /// A key with its value, and the control that changes it.
 #[derive(Debug, Serialize)]

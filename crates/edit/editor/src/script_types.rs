@@ -129,13 +129,13 @@ fn the_constants_of_the_narrator_in_the_scripts_are_up_to_date() {
     ];
     let lines = constants.map(|(name, value)| format!("export const {name} = {value};\n"));
     let summary =
-        "/** The constants of both narrators. crates/bake/src/narrator.rs explains them. */";
+        "/** The constants of both narrators. crates/core/bake/src/narrator.rs explains them. */";
     let generated = format!("{summary}\n{HEADER}\n{}", lines.concat());
     assert_up_to_date("player/source/narrator_constants.js", &generated);
 }
 
 fn assert_up_to_date(file: &str, generated: &str) {
-    let path = format!("{}/../../web/{file}", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/../../../web/{file}", env!("CARGO_MANIFEST_DIR"));
     if env::var_os("UPDATE_EXPECT").is_some() {
         fs::write(&path, generated).expect("the file is writable");
     }

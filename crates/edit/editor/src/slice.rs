@@ -2,19 +2,17 @@
 //! again while somebody types.
 
 use deck::columns::{Presence, SlideColumn};
-use deck::image::has_image_extension;
 use diagnostic::Source;
+use generator::site::read::deck_files::SCENES_FILE;
 use generator::site::{Folder, Inputs};
+use markup::image::has_image_extension;
+use patch::toml_syntax::{Section, find_subtable_sections};
 use scene::schema::SceneKey;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 use table::toml_reader::to_toml_string_literal;
-use table::toml_syntax::{Section, find_subtable_sections};
 use verify::SearchMode;
-
-/// The file of all scenes.
-pub const SCENES_FILE: &str = "scenes.toml";
 
 /// Decodes a text file of a deck. Its source has the path that messages show.
 pub fn decode_text_file(deck: &Inputs, file: &str) -> Option<Arc<Source>> {

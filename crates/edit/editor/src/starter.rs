@@ -8,9 +8,8 @@
 //! | Paxos | `content/` | `paxos=content` | `paxos/content/` |
 //! | any other | `lessons/NAME/` | `lessons/NAME` | `NAME/content/` |
 
-use crate::deck_files::{CONTENT_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE};
 use crate::parsed::ParsedDeck;
-use crate::slice::{self, SCENES_FILE};
+use crate::slice::{self};
 use deck::settings::{self, Settings};
 use diagnostic::{Diagnostics, Source};
 use draw::storyboard::Storyboard;
@@ -18,6 +17,8 @@ use generator::archive::Files;
 use generator::page::templates;
 use generator::page::templates::styles::{self, Styles};
 use generator::site::course::{COURSE_FILE, parse_course};
+use generator::site::read::deck_files::SCENES_FILE;
+use generator::site::read::deck_files::{CONTENT_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE};
 use generator::site::read::templates::merge_with_built_in_templates;
 use generator::site::{Folder, Inputs};
 use include_dir::Dir;

@@ -6,20 +6,20 @@
 //! Files are patched in place, and only the replaced versions are set aside. So the cost of a
 //! transaction does not depend on the images in the deck.
 
-use crate::deck_files::SETTINGS_FILE;
 use crate::error::EditError;
-use crate::slice::SCENES_FILE;
 use diagnostic::{Diagnostics, Source, Span};
 use generator::site::Inputs;
+use generator::site::read::deck_files::SCENES_FILE;
+use generator::site::read::deck_files::SETTINGS_FILE;
+use patch::table_patch::apply_change;
+use patch::toml_patch::{Edit, edit_to_set_key};
+use patch::toml_value::KeyValue;
 use scene::schema::SceneKey;
 use std::collections::BTreeMap;
 use std::mem;
 use std::sync::Arc;
 use table::change::Change;
-use table::patch::apply_change;
 use table::schema::Schema;
-use table::toml_patch::{Edit, edit_to_set_key};
-use table::toml_value::KeyValue;
 
 /// Changes to the files of a deck. Dropping it without [`Transaction::commit`] rolls them back.
 pub struct Transaction<'w> {
@@ -266,7 +266,7 @@ mod tests {
     use super::{FileChange, Transaction};
     use crate::error::EditError;
     use generator::site::Inputs;
-    use table::toml_value::KeyValue;
+    use patch::toml_value::KeyValue;
 
     const SETTINGS: &str = "\u{feff}title = 'A' # mine\r\n";
 

@@ -1,78 +1,19 @@
-//! Lists the strings of a TOML file, and computes edits that change its values.
+//! Computes edits that change the values of a TOML file.
 //!
 //! The edits preserve everything else: comments, key order and whitespace.
 
-use crate::toml_reader::{Spanned, escape_for_toml_string};
 use crate::toml_update::set_entry;
 use crate::toml_value::KeyValue;
 use diagnostic::{Source, Span};
 use std::ops::Range;
 use std::sync::Arc;
+use table::toml_reader::{Spanned, escape_for_toml_string};
+use table::toml_strings::KeyedString;
 use toml::de::{DeTable, DeValue};
 use toml_edit::{DocumentMut, Item, Table};
 
-/// A TOML string with its key path. An array index counts as a key.
-#[derive(Clone, Debug)]
-pub struct KeyedString {
-    /// The key path, such as `scene`, `one`, `story`, `0`, `say`.
-    pub keys: Vec<String>,
-    /// The string.
-    pub text: Spanned<String>,
-}
-
 /// A byte range and the text that replaces it.
 pub type Edit = (Range<usize>, String);
-
-/// Returns all strings of a file in source order, or none if it is not valid TOML.
-pub fn find_toml_strings(source: &Arc<Source>) -> Vec<KeyedString> {
-    let (table, errors) = DeTable::parse_recoverable(&source.text);
-    let mut found = Vec::new();
-    if errors.is_empty() {
-        collect_table_strings(source, table.get_ref(), &mut Vec::new(), &mut found);
-    }
-    // A table's keys need not be adjacent in the file, so the tree's order is not the source's.
-    found.sort_by_key(|string| string.text.span.range.start);
-    found
-}
-
-fn collect_table_strings(
-    source: &Arc<Source>,
-    table: &DeTable<'_>,
-    keys: &mut Vec<String>,
-    found: &mut Vec<KeyedString>,
-) {
-    for (key, value) in table {
-        keys.push(key.get_ref().to_string());
-        collect_value_strings(source, value, keys, found);
-        keys.pop();
-    }
-}
-
-fn collect_value_strings(
-    source: &Arc<Source>,
-    value: &toml::Spanned<DeValue<'_>>,
-    keys: &mut Vec<String>,
-    found: &mut Vec<KeyedString>,
-) {
-    match value.get_ref() {
-        DeValue::String(text) => found.push(KeyedString {
-            keys: keys.clone(),
-            text: Spanned {
-                value: text.to_string(),
-                span: source.span(value.span()),
-            },
-        }),
-        DeValue::Array(items) => {
-            for (index, item) in items.iter().enumerate() {
-                keys.push(index.to_string());
-                collect_value_strings(source, item, keys, found);
-                keys.pop();
-            }
-        }
-        DeValue::Table(table) => collect_table_strings(source, table, keys, found),
-        _ => {}
-    }
-}
 
 /// Returns the keys of all tables in a file. The path of each ends with the key itself.
 pub fn find_toml_keys(source: &Arc<Source>) -> Vec<KeyedString> {
@@ -298,11 +239,9 @@ pub fn minimal_edit(before: &str, after: &str) -> Edit {
 
 #[cfg(test)]
 mod tests {
-    use super::{
-        KeyValue, edit_to_set_key, find_keys_at, find_toml_strings, quote_in_original_style,
-        read_value,
-    };
+    use super::{KeyValue, edit_to_set_key, find_keys_at, quote_in_original_style, read_value};
     use diagnostic::Source;
+    use table::toml_strings::find_toml_strings;
 
     /// Returns `file` with its first string replaced by `text`.
     fn replace_first_string(file: &str, text: &str) -> String {

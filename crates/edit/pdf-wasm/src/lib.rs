@@ -5,7 +5,7 @@
 //! passes its bytes to `convertPdf`, and gets back JSON with an SVG for each page.
 //!
 //! This package keeps no state between calls, and is empty on other targets. All the work is done
-//! in `crates/pdf`.
+//! in `crates/import/pdf`.
 
 #![cfg(target_family = "wasm")]
 

@@ -6,15 +6,15 @@
 //! beside the JSON so that their bytes need no encoding.
 //!
 //! This package only converts values between JavaScript and Rust, and is empty on other targets.
-//! All decisions are made in `crates/workspace/src/studio/`, where they can be tested without a
+//! All decisions are made in `crates/edit/editor/src/studio/`, where they can be tested without a
 //! browser. Its `api.rs` lists the requests.
 
 #![cfg(target_family = "wasm")]
 
+use editor::studio;
+use editor::studio::api::StudioEvent;
+use generator::archive::Files;
 use js_sys::{JsString, Map, Uint8Array};
-use synod::archive::Files;
-use synod::studio;
-use synod::studio::api::StudioEvent;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]

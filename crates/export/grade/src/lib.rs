@@ -1,4 +1,7 @@
 //! Turns a table of students' IDs and links into the same table with a verdict for each row.
+//!
+//! The package `scene` sets the homework, decodes a link and replays its moves. This one finds the
+//! links in a table from a form, compares them with the class list, and explains what went wrong.
 
 mod likely_cause;
 mod student_id;
@@ -6,16 +9,16 @@ mod verdict;
 
 pub use verdict::LinkVerdict;
 
-use crate::homework::describe_moves_without_numbers;
-use crate::homework::grade::likely_cause::find_likely_cause;
-use crate::homework::grade::student_id::{
+use crate::likely_cause::find_likely_cause;
+use crate::student_id::{
     Agreement, Roster, Student, compare_ids, normalize_id, normalize_id_keeping_zeros,
 };
-use crate::homework::grade::verdict::{Grade, GradedRun, Submission};
-use crate::homework::hand_in::{self, HandIn};
-use crate::homework::replay::{Outcome, replay};
-use crate::play::Play;
+use crate::verdict::{Grade, GradedRun, Submission};
 use diagnostic::{Diagnostic, Diagnostics, Source, format_count_with_noun, suggest};
+use scene::homework::describe_moves_without_numbers;
+use scene::homework::hand_in::{self, HandIn};
+use scene::homework::replay::{Outcome, replay};
+use scene::play::Play;
 use std::collections::{BTreeMap, BTreeSet};
 use table::rows::{Rows, normalize_name};
 

@@ -1,8 +1,8 @@
 //! Names the likely cause if most rows fail in the same way. Students rarely do that.
 
-use crate::homework::grade::student_id::{Agreement, compare_ids};
-use crate::homework::grade::verdict::{LinkVerdict, Submission};
-use crate::homework::hand_in::{CUT_OFF, HandIn, ORDINARY_LINK, find_links};
+use crate::student_id::{Agreement, compare_ids};
+use crate::verdict::{LinkVerdict, Submission};
+use scene::homework::hand_in::{CUT_OFF, HandIn, ORDINARY_LINK, find_links};
 use std::collections::BTreeMap;
 
 /// The number of rows in which other columns are tried.

@@ -1,10 +1,10 @@
 //! Reads the course file of the current folder, and finds the folders of its lessons.
 
 use crate::cli::arguments::{DeckFolder, Options, duplicate_name_error};
+use crate::cli::core::fs::disk;
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::print_diagnostics;
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk;
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::print_diagnostics;
 use diagnostic::{Diagnostic, Diagnostics, Source, has_errors};
 use generator::site::course::{COURSE_FILE, Course, parse_course};
 use std::path::Path;

@@ -2,9 +2,9 @@
 //!
 //! Only regular files are read: reading a pipe could block forever, and a device may be endless.
 
+use crate::cli::core::fs::temporary;
+use crate::cli::core::terminal::paths::ShownPath;
 use crate::cli::failure::Failure;
-use crate::cli::fs::temporary;
-use crate::cli::terminal::paths::ShownPath;
 use diagnostic::format_thousands;
 use std::fs::{self, Metadata, OpenOptions};
 use std::io::{self, ErrorKind};

@@ -1,39 +1,39 @@
-//! Reads the inputs of a deck from the disk. [`workspace::deck_files`] decides which files
+//! Reads the inputs of a deck from the disk. [`generator::site::read::deck_files`] decides which files
 //! belong to it.
 //!
 //! A deck is either a folder of its own, or a table that the user has named. A named table may lie
 //! among unrelated files, so less is read from its folder.
 
 use crate::cli::arguments::Options;
+use crate::cli::core::fs::disk::{self, io_failure};
+use crate::cli::core::fs::image_files::ImageReader;
+use crate::cli::core::fs::locate::{self, DEFAULT_FOLDER};
+use crate::cli::core::fs::named_images;
+use crate::cli::core::fs::sibling_tables::list_tables;
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::shell_quote;
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk::{self, io_failure};
-use crate::cli::fs::image_files::ImageReader;
-use crate::cli::fs::locate::{self, DEFAULT_FOLDER};
-use crate::cli::fs::named_images;
-use crate::cli::fs::sibling_tables::list_tables;
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::shell_quote;
-use deck::image;
-use deck::image::raster_image;
 use deck::settings::is_language_tag;
 use diagnostic::{Source, format_thousands, suggest};
 use generator::archive::Files;
 use generator::site::TRANSLATIONS_DIR;
 use generator::site::course::COURSE_FILE;
+use generator::site::read::deck_files::SCENES_FILE;
+use generator::site::read::deck_files::{
+    FileKind, PROTOCOLS_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE, classify_file,
+    is_dotfile_or_node_modules, is_main_file, is_template_path,
+};
 use generator::site::read::files::TABLE_EXTENSIONS;
 use generator::site::{
     BuildOptions, Folder, Inputs, SLIDE_TABLES, TABLE_PATH_ENTRY, TRANSLATIONS_PATH_ENTRY,
     is_slide_table,
 };
+use markup::image;
+use markup::image::raster_image;
 use std::io::{self, ErrorKind};
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 use verify::SearchMode;
 use walkdir::{DirEntry, WalkDir};
-use workspace::deck_files::{
-    FileKind, PROTOCOLS_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE, classify_file,
-    is_dotfile_or_node_modules, is_main_file, is_template_path,
-};
-use workspace::slice::SCENES_FILE;
 
 /// The maximum size of a table, `scenes.toml` or the search cache, in bytes.
 const LARGE_BYTES_MAX: u64 = 1 << 24;

@@ -1,10 +1,10 @@
 //! Turns the images in a folder into entries among the files of a deck. Photos are
 //! [`deferred`], so one that no slide shows is never read, and cannot fail a build.
 
+use crate::cli::core::fs::disk;
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk;
-use deck::image::deferred::{self, DeferredFile};
-use deck::image::{self, pdf_page};
+use markup::image::deferred::{self, DeferredFile};
+use markup::image::{self, pdf_page};
 use std::fs::{self, Metadata};
 use std::hash::{BuildHasher, RandomState};
 use std::path::Path;

@@ -2,16 +2,18 @@
 //! slides if that is named.
 
 use crate::cli::arguments::Options;
+use crate::cli::core::fs::disk;
+use crate::cli::core::fs::sibling_tables::find_own_translations;
+use crate::cli::core::terminal::paths::ShownPath;
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk;
-use crate::cli::fs::sibling_tables::find_own_translations;
-use crate::cli::terminal::paths::ShownPath;
 use generator::site::TRANSLATIONS_DIR;
 use generator::site::course::COURSE_FILE;
+use generator::site::read::deck_files::SCENES_FILE;
+use generator::site::read::deck_files::{
+    PROTOCOLS_FOLDER, SETTINGS_FILE, looks_like_table, table_format,
+};
 use generator::site::{SLIDE_TABLES, is_slide_table};
 use std::path::{Path, PathBuf};
-use workspace::deck_files::{PROTOCOLS_FOLDER, SETTINGS_FILE, looks_like_table, table_format};
-use workspace::slice::SCENES_FILE;
 
 /// The folder of a deck, unless the user names another.
 pub const DEFAULT_FOLDER: &str = "content";

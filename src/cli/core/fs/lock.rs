@@ -1,8 +1,8 @@
 //! Lets only one command at a time write to an output folder.
 
-use crate::cli::fs::manifest::sha256_hex;
-use crate::cli::terminal::paths::ShownPath;
-use crate::cli::terminal::print::eprint_escaped;
+use crate::cli::core::fs::manifest::sha256_hex;
+use crate::cli::core::terminal::paths::ShownPath;
+use crate::cli::core::terminal::print::eprint_escaped;
 use same_file::Handle;
 use std::fs::{File, TryLockError};
 use std::path::Path;

@@ -2,7 +2,7 @@
 //! Each other line holds the checksum of a file's contents, and its name, or names the table of
 //! slides. Earlier versions skip that line.
 
-use crate::cli::fs::disk;
+use crate::cli::core::fs::disk;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
 use std::path::Path;

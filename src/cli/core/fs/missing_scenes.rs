@@ -1,15 +1,15 @@
 //! Tells the author of a table that was written for the Paxos deck how to get its pictures.
 
 use crate::cli::arguments::Options;
-use crate::cli::fs::locate::DEFAULT_FOLDER;
-use crate::cli::terminal::print::{print_warning, shell_quote};
+use crate::cli::core::fs::locate::DEFAULT_FOLDER;
+use crate::cli::core::terminal::print::{print_warning, shell_quote};
 use deck::columns::SlideColumn;
 use deck::slides::{RawSlide, list_raw_slides};
+use editor::starter::PAXOS_LESSON;
 use generator::site::DeckReader;
+use generator::site::read::deck_files::SCENES_FILE;
 use generator::site::read::files::find_table_file;
 use std::path::Path;
-use workspace::slice::SCENES_FILE;
-use workspace::starter::PAXOS_LESSON;
 
 /// The classes by which captions name the roles of Paxos. A client or a server is in any talk.
 const PAXOS_ROLES: [&str; 3] = ["proposer", "acceptor", "learner"];

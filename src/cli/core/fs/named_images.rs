@@ -1,19 +1,19 @@
 //! Finds only those images of a folder that the texts of a deck mention. A table may be in a folder
 //! such as *Downloads*, whose other files can be huge, unreadable or private.
 
-use crate::cli::fs::image_files::ImageReader;
+use crate::cli::core::fs::image_files::ImageReader;
 use deck::columns::uses::SlideSchema;
-use deck::image;
-use deck::image::{deferred, raster_image};
-use deck::slides::image_uses::list_image_names;
 use diagnostic::{Diagnostics, Source, suggest};
 use generator::site::TRANSLATIONS_DIR;
 use generator::site::is_slide_table;
+use markup::image;
+use markup::image::{deferred, raster_image};
+use markup::image_uses::list_image_names;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use table::schema::Schema;
-use table::toml_patch::find_toml_strings;
+use table::toml_strings::find_toml_strings;
 use table::{sheet, translation, tsv};
 
 /// Adds the images in `folder` that `files` or `texts` mention to `files`. For a name that no image

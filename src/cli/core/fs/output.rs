@@ -10,12 +10,14 @@
 //! avoids the intermediate states, but a server or container that has the folder open would keep
 //! seeing the old one. So we only do that with a folder that the command itself has just made.
 
+use crate::cli::core::fs::disk::{self, io_failure};
+use crate::cli::core::fs::lock::lock_folder;
+use crate::cli::core::fs::manifest::{
+    DECK_MANIFEST, Manifest, has_generator_mark, read_deck_manifest,
+};
+use crate::cli::core::fs::withdrawn;
+use crate::cli::core::terminal::paths::ShownPath;
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk::{self, io_failure};
-use crate::cli::fs::lock::lock_folder;
-use crate::cli::fs::manifest::{DECK_MANIFEST, Manifest, has_generator_mark, read_deck_manifest};
-use crate::cli::fs::withdrawn;
-use crate::cli::terminal::paths::ShownPath;
 use same_file::Handle;
 use std::borrow::Cow;
 use std::collections::BTreeSet;

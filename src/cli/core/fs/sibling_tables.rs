@@ -3,16 +3,16 @@
 //! The first table that is translated gets `translations/de.tsv`, as every deck does, and any other
 //! gets `translations/NAME/de.tsv`. Only its texts tell which table the first one is for.
 
-use crate::cli::fs::disk;
-use crate::cli::fs::named_images::list_cells;
+use crate::cli::core::fs::disk;
+use crate::cli::core::fs::named_images::list_cells;
 use deck::columns::uses::SlideSchema;
 use generator::site::TRANSLATIONS_DIR;
+use generator::site::read::deck_files::{SETTINGS_FILE, looks_like_table, table_format};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use table::schema::Schema;
 use table::translation;
-use workspace::deck_files::{SETTINGS_FILE, looks_like_table, table_format};
 
 /// The folder may be *Downloads*, so only this many tables of this size are compared.
 const COMPARED_TABLES_MAX: usize = 100;

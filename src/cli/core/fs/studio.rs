@@ -1,8 +1,8 @@
 //! Reads the files of a studio from the folder that `src/studio/build` has written.
 
+use crate::cli::core::fs::disk;
+use crate::cli::core::terminal::paths::ShownPath;
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk;
-use crate::cli::terminal::paths::ShownPath;
 use generator::archive::Files;
 use std::path::Path;
 

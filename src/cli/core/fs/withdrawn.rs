@@ -1,14 +1,16 @@
 //! Finds what earlier builds have published and what has since been withdrawn: the files of slides
 //! that no manifest lists, and the lessons that a site no longer has.
 
+use crate::cli::core::fs::disk;
+use crate::cli::core::fs::manifest::{
+    DECK_MANIFEST, Manifest, has_generator_mark, read_deck_manifest,
+};
+use crate::cli::core::terminal::paths::ShownPath;
 use crate::cli::failure::Failure;
-use crate::cli::fs::disk;
-use crate::cli::fs::manifest::{DECK_MANIFEST, Manifest, has_generator_mark, read_deck_manifest};
-use crate::cli::terminal::paths::ShownPath;
-use deck::image::{IMAGES_FOLDER, is_published_image_name};
 use deck::settings::is_language_tag;
 use generator::page::course::series::{SOURCE_ARCHIVE, STUDIO_FOLDER};
 use generator::page::documents::talk::is_page_of_whole_talk;
+use markup::image::{IMAGES_FOLDER, is_published_image_name};
 use percent_encoding::percent_decode;
 use same_file::is_same_file;
 use std::collections::BTreeSet;

@@ -1,8 +1,8 @@
 //! Prints messages and diagnostics.
 
 use crate::cli::arguments::Options;
+use crate::cli::core::fs;
 use crate::cli::failure::Failure;
-use crate::cli::fs;
 use diagnostic::escape::escape_for_terminal;
 use diagnostic::{Diagnostics, has_errors, report};
 use std::ffi::OsStr;

@@ -2,9 +2,11 @@
 //! seconds elsewhere, and the verdict of each search as soon as it is known.
 
 use crate::cli::arguments::Options;
+use crate::cli::core::terminal::print::{
+    eprint_escaped, eprint_styled, print_note, print_unless_quiet,
+};
+use crate::cli::core::terminal::verdict_report;
 use crate::cli::failure::Failure;
-use crate::cli::terminal::print::{eprint_escaped, eprint_styled, print_note, print_unless_quiet};
-use crate::cli::terminal::verdict_report;
 use diagnostic::escape::escape_single_line;
 use diagnostic::{format_count_with_noun, format_thousands};
 use generator::site::Progress;

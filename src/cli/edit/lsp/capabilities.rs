@@ -1,6 +1,6 @@
 //! Describes what the language server can do, and what it needs from an editor.
 
-use crate::cli::lsp::to_lsp::TOKEN_TYPES;
+use crate::cli::edit::lsp::to_lsp::TOKEN_TYPES;
 use lsp_server::Request;
 use serde_json::{Value, json};
 

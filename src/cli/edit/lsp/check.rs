@@ -2,21 +2,21 @@
 //! its searches in the background, and publishes its diagnostics.
 
 use crate::cli::arguments::Options;
-use crate::cli::fs::files;
-use crate::cli::lsp::open_files::OpenFiles;
-use crate::cli::lsp::to_lsp::{diagnostics_by_uri, diagnostics_notification};
-use crate::cli::search_thread::SearchThread;
+use crate::cli::core::fs::files;
+use crate::cli::edit::lsp::open_files::OpenFiles;
+use crate::cli::edit::lsp::to_lsp::{diagnostics_by_uri, diagnostics_notification};
+use crate::cli::edit::search_thread::SearchThread;
 use diagnostic::Diagnostics;
+use editor::Workspace;
+use editor::rebuild::SearchOutcome;
+use editor::slice::decode_text_file;
 use generator::site::Inputs;
+use generator::site::read::deck_files::marks_deck;
 use lsp_server::Message;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use std::time::{Duration, Instant};
-use workspace::Workspace;
-use workspace::deck_files::marks_deck;
-use workspace::rebuild::SearchOutcome;
-use workspace::slice::decode_text_file;
 
 /// The pause in typing after which a deck is checked.
 const DEBOUNCE: Duration = Duration::from_millis(80);

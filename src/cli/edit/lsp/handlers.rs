@@ -1,19 +1,21 @@
 //! Turns a request of the Language Server Protocol into its response.
 
 use crate::cli::arguments::Options;
-use crate::cli::lsp::lines::byte_offset;
-use crate::cli::lsp::open_files::{DeckFile, OpenFiles};
-use crate::cli::lsp::to_lsp::{LspConverter, encode_semantic_tokens, quick_fixes_for_diagnostic};
-use crate::cli::lsp::types::Position;
+use crate::cli::edit::lsp::lines::byte_offset;
+use crate::cli::edit::lsp::open_files::{DeckFile, OpenFiles};
+use crate::cli::edit::lsp::to_lsp::{
+    LspConverter, encode_semantic_tokens, quick_fixes_for_diagnostic,
+};
+use crate::cli::edit::lsp::types::Position;
+use editor::Workspace;
+use editor::ide::highlight::highlight_protocol;
+use editor::ide::is_protocol;
+use editor::slice::decode_text_file;
 use line_index::LineIndex;
 use lsp_server::{ErrorCode, Request, Response};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use workspace::Workspace;
-use workspace::ide::highlight::highlight_protocol;
-use workspace::ide::is_protocol;
-use workspace::slice::decode_text_file;
 
 /// The reason why a request has no result.
 type RequestError = (ErrorCode, String);

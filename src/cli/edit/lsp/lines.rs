@@ -1,7 +1,7 @@
 //! Turns byte offsets into positions of the Language Server Protocol, and back: a line and a
 //! column, both counted from 0, and columns in UTF-16 units.
 
-use crate::cli::lsp::types as lsp;
+use crate::cli::edit::lsp::types as lsp;
 use line_index::{LineIndex, TextSize, WideEncoding, WideLineCol};
 use std::ops::Range;
 
@@ -55,7 +55,7 @@ fn lsp_position(index: &LineIndex, offset: usize) -> lsp::Position {
 #[cfg(test)]
 mod tests {
     use super::{byte_offset, lsp_position};
-    use crate::cli::lsp::types::Position;
+    use crate::cli::edit::lsp::types::Position;
     use diagnostic::Source;
     use line_index::LineIndex;
 

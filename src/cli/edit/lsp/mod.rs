@@ -12,11 +12,13 @@ mod to_lsp;
 mod types;
 
 use crate::cli::arguments::Options;
+use crate::cli::edit::lsp::capabilities::{
+    can_watch_files, server_capabilities, watch_files_request,
+};
+use crate::cli::edit::lsp::check::DiagnosticsThread;
+use crate::cli::edit::lsp::handlers::ServerSnapshot;
+use crate::cli::edit::lsp::open_files::OpenFiles;
 use crate::cli::failure::Failure;
-use crate::cli::lsp::capabilities::{can_watch_files, server_capabilities, watch_files_request};
-use crate::cli::lsp::check::DiagnosticsThread;
-use crate::cli::lsp::handlers::ServerSnapshot;
-use crate::cli::lsp::open_files::OpenFiles;
 use lsp_server::{Connection, Message, Request};
 use serde_json::json;
 

@@ -2,19 +2,19 @@
 //! to.
 
 use crate::cli::arguments::Options;
+use crate::cli::core::fs::files;
+use crate::cli::edit::lsp::lines::byte_range;
+use crate::cli::edit::lsp::types::TextChange;
 use crate::cli::failure::Failure;
-use crate::cli::fs::files;
-use crate::cli::lsp::lines::byte_range;
-use crate::cli::lsp::types::TextChange;
+use editor::ide::is_protocol;
 use generator::site::Inputs;
+use generator::site::read::deck_files::{FileKind, classify_file};
 use lsp_server::Notification;
 use serde_json::{Value, from_value};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use url::Url;
-use workspace::deck_files::{FileKind, classify_file};
-use workspace::ide::is_protocol;
 
 /// A file of a deck.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,9 +1,12 @@
-//! Turns the results of [`workspace::ide`] into the JSON of the Language Server Protocol.
+//! Turns the results of [`editor::ide`] into the JSON of the Language Server Protocol.
 
-use crate::cli::lsp::lines::lsp_range;
-use crate::cli::lsp::open_files::OpenFiles;
-use crate::cli::lsp::types as lsp;
+use crate::cli::edit::lsp::lines::lsp_range;
+use crate::cli::edit::lsp::open_files::OpenFiles;
+use crate::cli::edit::lsp::types as lsp;
 use diagnostic::{Diagnostic, Severity, Source, Span};
+use editor::ide::TextEdit;
+use editor::ide::complete::Completion;
+use editor::ide::diagnostics::{EditorDiagnostic, group_by_file};
 use line_index::LineIndex;
 use lsp_server::Notification;
 use protocol::highlight::Highlight;
@@ -11,9 +14,6 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
-use workspace::ide::TextEdit;
-use workspace::ide::complete::Completion;
-use workspace::ide::diagnostics::{EditorDiagnostic, group_by_file};
 
 /// The type of semantic token for each colour. A token names its type by the index in this list.
 pub const TOKEN_TYPES: [(Highlight, &str); 5] = [

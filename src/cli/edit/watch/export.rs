@@ -1,23 +1,23 @@
 //! Makes the files that the editor's *Export* downloads.
 
+use crate::cli::core::fs::named_images::list_shown_images;
+use crate::cli::core::fs::output::and_n_more_suffix;
+use crate::cli::core::images::{FILE_BYTES_MAX, describe_large_file};
+use crate::cli::export::exam::draw_seed;
+use crate::cli::export::pdf::print_page;
+use crate::cli::export::screen::ScreenFormat;
 use crate::cli::failure::Failure;
-use crate::cli::fs::named_images::list_shown_images;
-use crate::cli::fs::output::and_n_more_suffix;
-use crate::cli::images::{FILE_BYTES_MAX, describe_large_file};
-use crate::cli::render::exam::draw_seed;
-use crate::cli::render::pdf::print_page;
-use crate::cli::render::screen::ScreenFormat;
-use deck::image::{SHOWN_BYTES_MAX, deferred};
 use diagnostic::Diagnostics;
+use editor::export::{
+    ExportFormat, Exported, build_for_export, export_editable_copy, export_slides,
+};
 use generator::archive;
 use generator::site::Inputs;
 use generator::site::exam::{Exam, SHEETS_MAX, render_exam};
+use generator::site::read::deck_files::{CONTENT_FOLDER, to_project_files};
 use generator::site::screen::{Selection, render_screen_page};
+use markup::image::{SHOWN_BYTES_MAX, deferred};
 use std::path::Path;
-use workspace::deck_files::{CONTENT_FOLDER, to_project_files};
-use workspace::export::{
-    ExportFormat, Exported, build_for_export, export_editable_copy, export_slides,
-};
 
 /// Exports a deck in the format with this name. Adds what the author should know to `warnings`.
 pub fn export_deck(inputs: &Inputs, format: &str, warnings: &mut Vec<String>) -> Exported {

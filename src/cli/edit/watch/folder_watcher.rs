@@ -5,7 +5,8 @@
 //! by comparing the files. So extra events are harmless, and where a system reports none (on some
 //! mounted folders, for example) polling is enough.
 
-use crate::cli::watch::save::EditorRequest;
+use crate::cli::edit::watch::save::EditorRequest;
+use editor::rebuild::SearchOutcome;
 use notify::event::{AccessKind, AccessMode};
 use notify::{Event, EventKind, PathOp, RecommendedWatcher, RecursiveMode, Watcher};
 use std::collections::BTreeMap;
@@ -13,7 +14,6 @@ use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::{Duration, Instant};
-use workspace::rebuild::SearchOutcome;
 
 /// How long there must be no changes before we assume that writing is complete.
 const DEBOUNCE: Duration = Duration::from_millis(10);

@@ -5,9 +5,12 @@
 //! change was made. Files are removed last. Only files inside the deck are written.
 
 use crate::cli::arguments::Options;
+use crate::cli::core::fs::{disk, locate};
+use crate::cli::core::terminal::paths::ShownPath;
 use crate::cli::failure::Failure;
-use crate::cli::fs::{disk, locate};
-use crate::cli::terminal::paths::ShownPath;
+use editor::api::Response;
+use editor::error::EditError;
+use editor::transaction::{FileChange, SaveChanges};
 use generator::site::Folder;
 use std::ffi::OsString;
 use std::fs::{self, File};
@@ -15,9 +18,6 @@ use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use tempfile::TempDir;
 use tokio::sync::oneshot::Sender;
-use workspace::api::Response;
-use workspace::error::EditError;
-use workspace::transaction::{FileChange, SaveChanges};
 
 /// How often a request is tried while another program keeps saving the same file.
 const ATTEMPTS_MAX: usize = 5;
@@ -257,12 +257,12 @@ const LOCK_FILES: [(&str, &str, &str); 3] = [
 mod tests {
     use super::{SaveError, StagedChange, commit_all, edit_latest_files, save_file, save_files};
     use crate::cli::arguments::Options;
-    use crate::cli::fs::files::read_deck;
+    use crate::cli::core::fs::files::read_deck;
+    use editor::Workspace;
+    use editor::transaction::FileChange;
     use serde_json::json;
     use std::fs;
     use tempfile::TempDir;
-    use workspace::Workspace;
-    use workspace::transaction::FileChange;
 
     const SETTINGS: &str = "title = \"A\"\n";
 

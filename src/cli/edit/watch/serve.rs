@@ -1,10 +1,10 @@
 //! Serves a watched deck from memory, to this machine only, and notifies its pages of changes.
 
+use crate::cli::edit::watch::export::export_deck;
+use crate::cli::edit::watch::folder_watcher::WatchEvent;
+use crate::cli::edit::watch::save::EditorRequest;
 use crate::cli::failure::Failure;
-use crate::cli::pdf_reader;
-use crate::cli::watch::export::export_deck;
-use crate::cli::watch::folder_watcher::WatchEvent;
-use crate::cli::watch::save::EditorRequest;
+use crate::cli::import::pdf_reader;
 use axum::Router;
 use axum::body::to_bytes;
 use axum::extract::{Request, State};
@@ -15,6 +15,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use editor::live::{self, EDITOR_PAGE, EDITOR_SCRIPTS, LiveDeck};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use sha2::{Digest, Sha256};
 use std::fmt::Display;
@@ -25,7 +26,6 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::{oneshot, watch};
 use tokio_stream::StreamExt;
 use tokio_stream::wrappers::WatchStream;
-use workspace::live::{self, EDITOR_PAGE, EDITOR_SCRIPTS, LiveDeck};
 
 /// The number of ports to try after the first one.
 const PORT_RETRIES: u16 = 50;

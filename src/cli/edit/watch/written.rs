@@ -1,7 +1,7 @@
 //! Remembers the files that `synod watch` has written, so that a rebuild neither encodes nor reads
 //! those that have stayed the same, and so that deleted ones can be restored.
 
-use crate::cli::fs::manifest::{DECK_MANIFEST, read_deck_manifest};
+use crate::cli::core::fs::manifest::{DECK_MANIFEST, read_deck_manifest};
 use generator::page::chunks::Contents;
 use generator::site::Site;
 use std::cell::LazyCell;

@@ -5,7 +5,7 @@ use crate::narrator::News;
 use crate::recording::Recording;
 use crate::shots::RuleCard;
 use crate::shots::pool::Pool;
-use deck::code::highlight::escape_html;
+use markup::code::highlight::escape_html;
 use protocol::evaluate::Message;
 use protocol::format::{actor_display_name, format_value};
 use protocol::value::{ActorId, Value};

@@ -5,8 +5,8 @@
 
 use crate::columns::names::{Meaning, choice_label, meaning_of};
 use crate::columns::uses::{ColumnUse, SlideSchema, TEXT, TITLE};
-use crate::image::has_image_extension;
 use diagnostic::{Diagnostic, truncate_for_message};
+use markup::image::has_image_extension;
 use std::collections::BTreeMap;
 use table::header::bare_name;
 use table::rows::normalize_name;

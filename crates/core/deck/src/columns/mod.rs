@@ -9,6 +9,7 @@ pub(crate) mod names;
 mod sheets;
 pub mod uses;
 
+use markup::TextFormat;
 use serde::{Deserialize, Serialize};
 use table::schema::Column;
 
@@ -126,19 +127,6 @@ pub enum CellType {
     SceneName,
     /// Markdown. Exactly these columns are translated, and edited as texts.
     Text(TextFormat, TextUse),
-}
-
-/// The Markdown that a text column accepts. The variants are in reading order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum TextFormat {
-    /// Inline markup only, as in a heading.
-    Line,
-    /// Paragraphs and lists. Images are taken out and become the picture of the slide.
-    Caption,
-    /// Paragraphs and lists. Images stay where they are.
-    Block,
-    /// Like `Block`, but invalid markup is kept as plain text.
-    Notes,
 }
 
 /// How the text of a column reaches its audience.

@@ -1,10 +1,10 @@
 //! Renders the headings of slides and flash cards, and warns about what cards from other programs
 //! have, but ours cannot show.
 
-use crate::caption::tree::{Kind, Node};
-use crate::caption::{self, Caption, CaptionContext, QUESTION_DETAILS_HELP};
-use crate::markdown::br_tags_to_newlines;
 use diagnostic::{Diagnostic, Diagnostics};
+use markup::caption::tree::{Kind, Node};
+use markup::caption::{self, Caption, CaptionContext, QUESTION_DETAILS_HELP};
+use markup::markdown::br_tags_to_newlines;
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
 use table::tsv::Cell;
 

@@ -25,12 +25,11 @@
 //! - An invalid number or flag is reported, and the rest of its row is still checked.
 //!
 //! [`slide_table`] parses the table, `row_order` numbers its rows, [`slide_scenes`] finds their
-//! scenes, and [`crate::caption`] renders a cell.
+//! scenes, and [`markup::caption`] renders a cell.
 
 mod cards;
 pub(crate) mod cells;
 mod hiding_columns;
-pub mod image_uses;
 mod page_names;
 pub mod public_table;
 mod raw;
@@ -42,15 +41,16 @@ mod unreadable_cells;
 
 pub use raw::{RawSlide, list_raw_slides};
 
-use crate::caption::{self, Caption, CaptionContext, LinkTarget, Reveal};
-use crate::columns::{SlideColumn, TextFormat};
-use crate::image::pdf_page;
+use crate::columns::SlideColumn;
 use crate::slides::cells::{RowCells, quote_cell_text};
 use crate::slides::page_names::PageNames;
 use crate::slides::row_order::{NumberedRow, number_and_sort_rows};
 use crate::slides::slide_scenes::{SceneNames, assign_scenes_to_slides};
 use crate::slides::slide_table::JoinedTable;
 use diagnostic::{Diagnostic, Diagnostics, Span, has_errors, is_diagnostic_limit_reached};
+use markup::TextFormat;
+use markup::caption::{self, Caption, CaptionContext, LinkTarget, Reveal};
+use markup::image::pdf_page;
 use std::collections::{BTreeMap, BTreeSet};
 use table::translation::Translation;
 use table::tsv::{Cell, Table};

@@ -3,12 +3,13 @@
 //! Nothing is copied from the file: each cell is written from what a visible slide shows. So other
 //! columns, rows and sheets, and the comments of a workbook, cannot get into the result.
 
-use crate::columns::{SlideColumn, TextFormat};
-use crate::markdown::public_text::remove_hidden_text;
+use crate::columns::SlideColumn;
 use crate::slides::Outline;
 use crate::slides::row_order::NumberedRow;
 use crate::slides::slide_scenes::SceneNames;
 use crate::slides::slide_table::{JoinedTable, PAUSE};
+use markup::TextFormat;
+use markup::markdown::public_text::remove_hidden_text;
 use std::collections::BTreeMap;
 use table::tsv;
 

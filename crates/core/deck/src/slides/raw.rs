@@ -1,10 +1,10 @@
 //! Lists the rows of the table of slides as their author wrote them, without rendering any text.
 
 use crate::columns::SlideColumn;
-use crate::markdown::html_tags::find_tags;
 use crate::slides::row_order::number_and_sort_rows;
 use crate::slides::slide_table::JoinedTable;
 use diagnostic::{Diagnostics, Span};
+use markup::markdown::html_tags::list_classes;
 use std::collections::BTreeMap;
 
 /// A row of the table with the source of its cells, for editing.
@@ -30,10 +30,7 @@ impl RawSlide {
 
     /// Returns the classes of the tags in its text, such as `proposer`.
     pub fn caption_classes(&self) -> impl Iterator<Item = String> {
-        let text = self.non_empty_cell(SlideColumn::Subtitle).unwrap_or("");
-        find_tags(text)
-            .into_iter()
-            .filter_map(|tag| tag.attribute("class").map(String::from))
+        list_classes(self.non_empty_cell(SlideColumn::Subtitle).unwrap_or(""))
     }
 
     /// Returns the first line of its headline, title or text.

@@ -5,7 +5,7 @@ use crate::animation::canvas::{MARGIN, WIDTH};
 use crate::animation::keyframes::Keyframes;
 use crate::animation::timing::beat_interval_ms;
 use crate::number::{Percent, count_to_i32};
-use deck::measure::{self, WordWidths};
+use markup::measure::{self, WordWidths};
 use scene::appearance::fill::Fill;
 use scene::picture::colours::palette::{Palette, find_word};
 use scene::play::Play;

@@ -4,7 +4,7 @@ use crate::diagram::obstacle::Obstacle;
 use crate::geometry::{Point, Side, Size, text_rect};
 use crate::layout::Layout;
 use crate::style::look::RoleLooks;
-use deck::measure;
+use markup::measure;
 use scene::Picture;
 use std::cell::RefCell;
 use svg::node::element::Path;

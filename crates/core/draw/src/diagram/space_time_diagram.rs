@@ -15,7 +15,7 @@ use crate::layout::card_name;
 use crate::number::{Percent, count_to_i32, format_two_decimals_max};
 use crate::style::look::{RoleLook, RoleLooks};
 use crate::to_inline_svg;
-use deck::measure;
+use markup::measure;
 use protocol::format;
 use scene::Picture;
 use scene::cast::Actor;

@@ -7,7 +7,7 @@ use crate::layout::{Layout, card_name, state_tag};
 use crate::number::Percent;
 use crate::parts::headings::{list_headings, title_rect};
 use crate::parts::{bubble, shape_parts, wiring};
-use deck::measure;
+use markup::measure;
 use protocol::format::replace_none_with_dash;
 use scene::cast::Actor;
 use scene::{Picture, ValueForm};

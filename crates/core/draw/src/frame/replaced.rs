@@ -6,7 +6,7 @@ use crate::frame::occupied::ItemKind;
 use crate::frame::placer::{Layer, Placer};
 use crate::geometry::{Rect, Side, Size, point, polyline, text_rect};
 use crate::layout::note::{self, Plate};
-use deck::measure;
+use markup::measure;
 use scene::cast::Actor;
 use scene::picture::frames::key_frames::ReplacedValue;
 use svg::node::element::{Group, Path, Text};

@@ -14,7 +14,7 @@ use crate::geometry::{ORIGIN, Point, Rect, Size, point};
 use crate::layout::Layout;
 use crate::layout::bounds::content_bounds;
 use crate::number::Percent;
-use deck::measure;
+use markup::measure;
 use scene::appearance::flight::Flight;
 use scene::cast::Actor;
 use scene::picture::frames::overlay::Partition;

@@ -3,7 +3,7 @@
 use crate::geometry::Size;
 use crate::layout::card::{FontMetrics, RING_GAP};
 use crate::number::Percent;
-use deck::measure;
+use markup::measure;
 
 /// The distance that messages keep from actors, so that they do not touch the rings around them.
 pub(crate) const CLEARANCE: i32 = RING_GAP + 2;

@@ -4,7 +4,7 @@
 use crate::geometry::{ORIGIN, Rect, RelativeSize, Side, Size};
 use crate::layout::card::FontMetrics;
 use crate::number::{Percent, count_to_i32};
-use deck::measure::bold_text_width;
+use markup::measure::bold_text_width;
 
 /// The gap that a note keeps to other things.
 pub(crate) const GAP: i32 = 3;

@@ -2,7 +2,7 @@
 
 use crate::layout::card::{self, FontMetrics, RegisterSlot};
 use crate::number::Percent;
-use deck::measure;
+use markup::measure;
 use scene::{DisplayRegister, ValueForm};
 
 /// The padding around the text of a value, both sides together, in percent of the font size.

@@ -4,7 +4,7 @@ use crate::layout::card::{ActorCard, FontMetrics, SHAPE_RADIUS_PERCENT};
 use crate::layout::card_name;
 use crate::number::{Percent, format_two_decimals_max};
 use crate::style::look::RoleLook;
-use deck::measure;
+use markup::measure;
 use protocol::format;
 use scene::Picture;
 use scene::cast::{Actor, RoleIndex};

@@ -5,7 +5,7 @@ use crate::layout::Layout;
 use crate::layout::card::FontMetrics;
 use crate::layout::contents::role_name;
 use crate::parts::shape_parts;
-use deck::measure;
+use markup::measure;
 use scene::Picture;
 
 /// The name of a role or the header of a value, in its place.

@@ -8,7 +8,7 @@ use crate::number::{Percent, format_two_decimals_max};
 use crate::parts::figure;
 use crate::parts::shape_parts::with_fill;
 use crate::style::look::RoleLooks;
-use deck::measure;
+use markup::measure;
 use scene::Picture;
 use scene::appearance::flight::{Flight, FlightStatus, Weight};
 use svg::node::element::{Group, Path, Text, Title};

@@ -8,11 +8,11 @@
 use crate::style::own_colours::{Channels, OwnColours, house_colour_css};
 use crate::style::shape::Shape;
 use crate::style::theme;
-use deck::OWN_COLOUR_CLASSES;
-use deck::caption::CaptionRoles;
 use deck::settings::RoleSettings;
-use deck::value_names::ValueNames;
 use diagnostic::{Diagnostic, Diagnostics, suggest};
+use markup::OWN_COLOUR_CLASSES;
+use markup::caption::CaptionRoles;
+use markup::value_names::ValueNames;
 use scene::cast::{Actor, Cast, ROLES_MAX};
 use std::collections::{BTreeMap, BTreeSet};
 use table::toml_reader::Spanned;
@@ -537,7 +537,7 @@ fn parse_shape_name(shape: &Spanned<String>, diagnostics: &mut Diagnostics) -> O
 #[cfg(test)]
 mod tests {
     use super::{DEFAULT_LOOKS, RoleLooks};
-    use deck::ROLES;
+    use markup::ROLES;
 
     fn default_looks_for(roles: &[&str]) -> RoleLooks {
         let roles: Vec<String> = roles.iter().map(ToString::to_string).collect();

@@ -4,8 +4,8 @@
 //! code that is too pale or too dark for either is made as much darker or lighter as it needs.
 
 use crate::style::theme::{CONTRAST_MIN, ThemeColour, contrast_ratio, parse_colour};
-use deck::OWN_COLOUR_CLASSES;
 use diagnostic::{Diagnostic, Diagnostics, Span};
+use markup::OWN_COLOUR_CLASSES;
 use std::collections::BTreeMap;
 
 /// The colours of a theme that lie behind or on the colour of a role.

@@ -2,7 +2,7 @@
 //! of their scripts, styles and images.
 
 use crate::page::large_images::LargeImages;
-use deck::image::{Image, ImageSet};
+use markup::image::{Image, ImageSet};
 use std::borrow::Cow;
 use std::io::{self, Write};
 use std::sync::Arc;

@@ -5,7 +5,7 @@
 //! however many pages show it, and a rebuild compares its pages without looking at any image.
 
 use crate::page::embed::csp_hash;
-use deck::image::{Image, ImageSet, PLACEHOLDER_PREFIX};
+use markup::image::{Image, ImageSet, PLACEHOLDER_PREFIX};
 use memchr::memmem;
 use std::collections::BTreeMap;
 use std::ops::Range;

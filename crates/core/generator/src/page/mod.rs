@@ -8,9 +8,12 @@ pub mod documents;
 pub mod embed;
 mod hosts;
 mod large_images;
+mod order;
 pub mod player;
 pub(crate) mod renderer;
 pub mod slide;
+pub(crate) mod slide_keys;
+pub mod slide_parts;
 pub mod templates;
 
 /// The media query for portrait, narrow or short windows, where the roles of a picture are laid out

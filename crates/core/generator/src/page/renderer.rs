@@ -8,10 +8,9 @@ use crate::page::course::series::{
 };
 use crate::page::csp::POLICY_PLACEHOLDER;
 use crate::page::player::wire::scene::SceneMode;
-use crate::page::slide::baked::Baking;
-use crate::page::slide::text_box::TextBox;
-use crate::page::slide::{order, slide_keys};
+use crate::page::slide_parts::{Baking, TextBox};
 use crate::page::templates::Templates;
+use crate::page::{order, slide_keys};
 use deck::Deck;
 use draw::storyboard::{Storyboard, Storyboards};
 use draw::style::look::RoleLooks;

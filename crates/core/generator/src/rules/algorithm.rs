@@ -4,9 +4,9 @@
 use crate::comments::shown_program;
 use crate::rules::columns::{ParagraphColumn, fill_steps};
 use crate::rules::paragraphs::{Paragraph, print_role};
-use deck::code::highlight::escape_html;
 use deck::slides::Slide;
 use draw::style::look::RoleLooks;
+use markup::code::highlight::escape_html;
 use scene::Scene;
 use scene::algorithm::Algorithm;
 use scene::play::Play;

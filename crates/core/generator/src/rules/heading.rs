@@ -1,7 +1,7 @@
 //! Turns an event into the heading of the rule view, which says what has happened:
 //! `A2 gets accept(serial 1, request add 10) from P1`.
 
-use deck::code::highlight::escape_html;
+use markup::code::highlight::escape_html;
 use protocol::program::Trigger;
 use protocol::value::Value;
 use scene::picture::colours::palette::Palette;

@@ -1,8 +1,8 @@
 //! Turns the state and the rules of a role into the paragraphs of a figure, and measures them.
 
-use deck::code::highlight::escape_html;
-use deck::measure::WordWidths;
 use diagnostic::Source;
+use markup::code::highlight::escape_html;
+use markup::measure::WordWidths;
 use protocol::ast::{RegisterNode, RuleHead};
 use protocol::lexer::tokenize;
 use protocol::program::RoleId;

@@ -5,7 +5,7 @@
 
 use crate::rules::heading::render_heading;
 use bake::shots::RuleCard;
-use deck::code::highlight::escape_html;
+use markup::code::highlight::escape_html;
 use protocol::ast::RuleNode;
 use protocol::program::{Program, RoleId, Trigger};
 use protocol::value::Value;

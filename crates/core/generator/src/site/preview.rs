@@ -6,7 +6,7 @@
 
 use crate::page::chunks::Contents;
 use crate::page::player::wire::scene::SceneMode;
-use crate::page::slide::slide_keys::list_slide_keys;
+use crate::page::slide_keys::list_slide_keys;
 use crate::page::templates::Templates;
 use crate::page::templates::built_in::TemplateFiles;
 use crate::site::content::Content;

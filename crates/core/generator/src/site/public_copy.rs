@@ -13,14 +13,14 @@ use crate::site::read::DeckReader;
 use crate::site::read::files::{load_optional_file, translation_languages};
 use crate::site::read::templates::merge_with_built_in_templates;
 use deck::Deck;
-use deck::columns::TextFormat;
-use deck::image::has_image_extension;
-use deck::markdown::public_text::{
-    remove_hidden_text, remove_latex_comments, remove_mermaid_comments,
-};
 use deck::slides::public_table::{PublicTable, write_public_table};
 use deck::slides::slide_scenes::SceneNames;
 use diagnostic::{Diagnostics, Severity, Source};
+use markup::TextFormat;
+use markup::image::has_image_extension;
+use markup::markdown::public_text::{
+    remove_hidden_text, remove_latex_comments, remove_mermaid_comments,
+};
 use scene::schema::SceneKey;
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;

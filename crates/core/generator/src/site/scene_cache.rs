@@ -155,7 +155,7 @@ fn read_scene_tables(inputs: &Inputs) -> Option<BTreeMap<String, String>> {
 #[cfg(test)]
 mod tests {
     use super::{Part, SceneCache};
-    use crate::page::slide::baked::Baking;
+    use crate::page::slide_parts::Baking;
     use crate::site::{self, DeckReader, Inputs, Progress};
     use std::ops::ControlFlow;
     use std::sync::Arc;

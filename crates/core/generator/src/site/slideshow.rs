@@ -7,9 +7,9 @@ use crate::page::templates::Templates;
 use crate::site::content::Content;
 use crate::site::split_slides::find_continuing_slides;
 use deck::Deck;
-use deck::caption::Caption;
 use deck::slides::Slide;
 use draw::storyboard::Storyboards;
+use markup::caption::Caption;
 use scene::Scene;
 use std::collections::BTreeSet;
 

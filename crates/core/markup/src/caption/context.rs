@@ -90,7 +90,7 @@ pub struct CaptionContext<'a> {
 
 impl CaptionContext<'_> {
     /// Returns the cell in the language of the pages.
-    pub(crate) fn translate_cell<'c>(&'c self, cell: &Cell<'c>) -> Cell<'c> {
+    pub fn translate_cell<'c>(&'c self, cell: &Cell<'c>) -> Cell<'c> {
         match self.translation {
             Some(translation) => translation.translate_cell(cell),
             None => cell.clone(),

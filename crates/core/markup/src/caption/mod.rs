@@ -28,14 +28,15 @@ pub use crate::caption::steps::Reveal;
 use crate::caption::images::SlideImages;
 use crate::caption::input::{Input, TextKind};
 use crate::caption::tree::{Kind, Node, Tree};
-use crate::markdown::html_to_markdown::{Destination, convert_html};
+use crate::markdown::html_losses::Destination;
+use crate::markdown::html_to_markdown::convert_html;
 use crate::markdown::{self, PreparedMarkdown, foreign_markup};
 use diagnostic::{Diagnostic, Diagnostics};
 use std::borrow::Cow;
 use table::tsv::Cell;
 
 /// The remedy for anything that does not fit into the question of a flash card.
-pub(crate) const QUESTION_DETAILS_HELP: &str = "move it to a new column with the header `question \
+pub const QUESTION_DETAILS_HELP: &str = "move it to a new column with the header `question \
     details`, which is shown below the question; a table without a header needs one for that";
 
 /// A caption, ready for a page.
@@ -78,7 +79,7 @@ impl Caption {
     }
 
     /// Gives each link the target that `change` returns for it, or else makes it plain text.
-    pub(crate) fn change_links(&mut self, change: &impl Fn(&str) -> Option<String>) {
+    pub fn change_links(&mut self, change: &impl Fn(&str) -> Option<String>) {
         if self.tree.change_links(change) {
             self.html = html::write_html(&self.tree, self.html.len(), &|_| None);
         }
@@ -97,7 +98,7 @@ impl Caption {
 
 /// Renders the main text of a slide. Its images become the picture of the slide, unless they have a
 /// place of their own, and it can appear in steps.
-pub(crate) fn render_slide_text(
+pub fn render_slide_text(
     cell: &Cell<'_>,
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
@@ -133,7 +134,7 @@ pub fn render_sentence(
 }
 
 /// Renders a single line, such as a title. Invalid markup is shown as it is written.
-pub(crate) fn render_inline_markdown(
+pub fn render_inline_markdown(
     cell: &Cell<'_>,
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,
@@ -157,7 +158,7 @@ pub(crate) fn render_inline_markdown(
 }
 
 /// Renders the blocks of a text as the lines of a heading. Reports nothing.
-pub(crate) fn render_blocks_as_lines(cell: &Cell<'_>, context: &CaptionContext<'_>) -> Caption {
+pub fn render_blocks_as_lines(cell: &Cell<'_>, context: &CaptionContext<'_>) -> Caption {
     fn flatten(nodes: Vec<Node>, line: &mut Vec<Node>) {
         for node in nodes {
             if !node.kind.is_block() {
@@ -179,7 +180,7 @@ pub(crate) fn render_blocks_as_lines(cell: &Cell<'_>, context: &CaptionContext<'
 
 /// Renders speaker notes. Invalid markup is shown as it is written, and the plain text is the
 /// Markdown source.
-pub(crate) fn render_speaker_notes(
+pub fn render_speaker_notes(
     cell: &Cell<'_>,
     context: &CaptionContext<'_>,
     diagnostics: &mut Diagnostics,

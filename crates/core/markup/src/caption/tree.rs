@@ -282,7 +282,7 @@ impl Kind {
     }
 
     /// Returns its words if it is a text.
-    pub(crate) fn as_text(&self) -> Option<&str> {
+    pub fn as_text(&self) -> Option<&str> {
         match self {
             Kind::Text(words) => Some(words),
             _ => None,

@@ -182,14 +182,14 @@ impl Image {
     /// Returns the CSS declarations that make the image an element's background, with its aspect
     /// ratio. The policy of a page has a hash of its CSS, so that needs the image at once, and gets
     /// it without scaling.
-    pub(crate) fn to_css_background(&self) -> String {
+    pub fn to_css_background(&self) -> String {
         let (subtype, (width, height)) = (self.media_subtype, self.size());
         let data = BASE64_STANDARD.encode(&self.stripped);
         format!("--ratio:{width}/{height};background-image:url(data:image/{subtype};base64,{data})")
     }
 
     /// Returns the warnings about the image, which a text calls `name`, each with a hint.
-    pub(crate) fn list_warnings(&self, name: &str, is_logo: bool) -> Vec<(String, &'static str)> {
+    pub fn list_warnings(&self, name: &str, is_logo: bool) -> Vec<(String, &'static str)> {
         let mut warnings = Vec::new();
         if is_logo || self.scaled.is_none() {
             warnings.extend(self.warn_about_size(name));

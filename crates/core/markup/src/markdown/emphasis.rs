@@ -18,7 +18,7 @@ const WORD_LETTERS_MIN: usize = 3;
 const LABEL_BYTES_MAX: usize = 3;
 
 /// If an event begins or ends emphasis that nobody has meant, returns its signs.
-pub(crate) fn find_literal_signs<'t>(
+pub fn find_literal_signs<'t>(
     text: &'t str,
     event: &Event<'_>,
     range: Range<usize>,

@@ -1,9 +1,9 @@
 //! Finds what pasted HTML has only for the page that it came from, and what a slide cannot keep.
 
 use crate::links;
+use crate::markdown::html_losses::{Loss, Losses};
 use crate::markdown::html_styles;
 use crate::markdown::html_tags::FoundTag;
-use crate::markdown::html_to_markdown::{Loss, Losses};
 use crate::markdown::html_tree::{
     HtmlNode, Mark, ROOT, collect_text, find_ancestors, list_descendants,
 };

@@ -2,8 +2,8 @@
 //! may hide them.
 
 use crate::markdown::foreign_markup::HIDDEN_CLASSES;
+use crate::markdown::html_losses::{Loss, Losses};
 use crate::markdown::html_tags::{FoundTag, has_visible_text};
-use crate::markdown::html_to_markdown::{Loss, Losses};
 use crate::markdown::html_tree::{HtmlNode, Mark, ROOT, find_ancestors};
 
 /// The classes with which CSS frameworks hide an element, or leave it to screen readers.

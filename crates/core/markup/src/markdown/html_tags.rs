@@ -128,6 +128,12 @@ impl FoundTag {
     }
 }
 
+/// Returns the attribute `class` of each tag that has one.
+pub fn list_classes(cell: &str) -> impl Iterator<Item = String> {
+    let tags = find_tags(cell).into_iter();
+    tags.filter_map(|tag| tag.attribute("class").map(String::from))
+}
+
 /// Returns the tags of a cell in order, except those in code and formulas.
 pub(crate) fn find_tags(cell: &str) -> Vec<FoundTag> {
     let lines = expand_line_ending_br_tags(cell);

@@ -16,29 +16,18 @@
 //! our Markdown allows stays as it is, and so do tags that must be refused, such as a script.
 
 use crate::markdown::foreign_markup::MOVE_NOTES_HINT;
+use crate::markdown::html_losses::{Destination, Loss};
 use crate::markdown::html_source::{MixedText, OPEN_ELEMENTS_MAX};
 use crate::markdown::html_tables::MERGED_COLUMNS_MAX;
 use crate::markdown::html_tree::{find_too_deep_tag, parse_html, prune};
 use crate::markdown::{html_cleanup, html_hidden, html_tables, html_writer};
 use diagnostic::{Diagnostic, Diagnostics};
 use std::borrow::Cow;
-use std::collections::BTreeSet;
 use std::ops::Range;
 use table::tsv::Cell;
 
 /// The maximum depth of the tree, which also has the elements that the parser supplies or closes.
 const TREE_DEPTH_MAX: usize = 100;
-
-/// Where a text is shown.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Destination {
-    /// On a slide, with paragraphs and lists.
-    Blocks,
-    /// In a title or another single line.
-    Line,
-    /// In the speaker's notes, from which nothing needs to be hidden.
-    Notes,
-}
 
 /// Converts a cell, and reports what is left out or changed.
 pub(crate) fn convert_html<'a>(
@@ -100,31 +89,9 @@ pub(crate) fn convert_html_in_blocks(cell: &str) -> Cow<'_, str> {
 }
 
 /// Converts a title, without any report.
-pub(crate) fn convert_html_in_line(cell: &str) -> Cow<'_, str> {
+pub fn convert_html_in_line(cell: &str) -> Cow<'_, str> {
     convert(cell, Destination::Line).0
 }
-
-/// What the Markdown lacks of an element.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Loss {
-    Hidden,
-    /// A style that may hide text, in words for the message.
-    UnsafeStyle(String),
-    Link,
-    Numbering,
-    /// Code that only its style marks as such.
-    Code,
-    /// Letters that a font turns into pictures.
-    PictureFont,
-    WordList,
-    /// Everything, because it is nested too deeply.
-    Nesting,
-    /// The columns or rows that a cell covers.
-    Merging,
-}
-
-/// Each loss with the index of its start tag. The parser may make several elements of one tag.
-pub(super) type Losses = BTreeSet<(usize, Loss)>;
 
 fn convert(cell: &str, destination: Destination) -> (Cow<'_, str>, Vec<(Range<usize>, Loss)>) {
     if cell.split('<').skip(1).all(|rest| rest.starts_with("br>")) {

@@ -1,6 +1,6 @@
 //! Turns Markdown into Markdown that looks the same on a slide, and has nothing that slides omit.
 
-use crate::columns::TextFormat;
+use crate::TextFormat;
 use crate::markdown::foreign_markup::blank_hidden_blocks;
 use crate::markdown::html_to_markdown::{convert_html_in_blocks, convert_html_in_line};
 use crate::markdown::{expand_line_ending_br_tags, names_mermaid};

@@ -1,8 +1,8 @@
 //! Turns the conditions, values and texts of an exercise into expressions, and evaluates them for
 //! one member in one state.
 
-use deck::code::highlight::escape_html;
 use diagnostic::reader::Reader;
+use markup::code::highlight::escape_html;
 use protocol::ast::Operator;
 use protocol::program::{Condition, Expr, Program};
 use protocol::value::Value;

@@ -19,9 +19,9 @@ use simulation::fault::FAULTS;
 use simulation::timeline::{ClickAction, RUN_MS_MAX};
 
 /// What is wrong with a link that lacks its end.
-pub(crate) const CUT_OFF: &str = "the link is cut off";
+pub const CUT_OFF: &str = "the link is cut off";
 /// What is wrong with a link to a run.
-pub(crate) const ORDINARY_LINK: &str = "this is an ordinary link, not the one from “Hand in”";
+pub const ORDINARY_LINK: &str = "this is an ordinary link, not the one from “Hand in”";
 
 const PREFIX: &str = "homework=";
 const FORMAT: &str = "1";
@@ -41,7 +41,7 @@ const FNV_PRIME: u32 = 0x0100_0193;
 
 /// A link that a student has handed in.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct HandIn {
+pub struct HandIn {
     /// The name of the scene.
     pub task: String,
     /// The ID that the student has entered.
@@ -53,7 +53,7 @@ pub(crate) struct HandIn {
 }
 
 /// Returns the different intact links in a text, or else one entry that says what is wrong with it.
-pub(crate) fn find_links(text: &str) -> Vec<Result<HandIn, String>> {
+pub fn find_links(text: &str) -> Vec<Result<HandIn, String>> {
     if text.len() > TEXT_BYTES_MAX {
         let kilobytes = TEXT_BYTES_MAX / 1000;
         return vec![Err(format!("the text is larger than {kilobytes} kB"))];
@@ -82,7 +82,7 @@ pub(crate) fn find_links(text: &str) -> Vec<Result<HandIn, String>> {
 }
 
 /// Returns which of a task's versions a student gets.
-pub(crate) fn version_index(student: &str, n_versions: usize) -> usize {
+pub fn version_index(student: &str, n_versions: usize) -> usize {
     // The low bits of this hash depend only on the low bits of each byte.
     (hash(student) >> u8::BITS) as usize % n_versions
 }

@@ -1,19 +1,18 @@
-//! Turns a dare with the key `homework` into a version for each student, and grades the links
-//! that students hand in.
+//! Turns a dare with the key `homework` into a version for each student, and replays the
+//! links that students hand in.
 //!
 //! - Setting it: `renumber` makes the [`Version`]s. This file checks the keys, and proves for each
 //!   version that it can be done. [`actor_names`] makes sure that its texts can follow.
-//! - Grading it: [`hand_in`] decodes a link, once `wrappers` has undone what mail did to it.
-//!   `replay` makes its moves, and [`grade`] does both for a whole class.
+//! - Handing it in: [`hand_in`] decodes a link, once `wrappers` has undone what mail did to it.
+//!   [`replay`] makes its moves. The package `grade` does both for a whole class.
 
 pub mod actor_names;
-pub mod grade;
 pub mod hand_in;
 pub(crate) mod renumber;
-pub(crate) mod replay;
+pub mod replay;
 mod wrappers;
 
-pub(crate) use crate::homework::renumber::describe_moves_without_numbers;
+pub use crate::homework::renumber::describe_moves_without_numbers;
 
 use crate::homework::replay::Outcome;
 use crate::play::Play;

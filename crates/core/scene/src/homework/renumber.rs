@@ -112,7 +112,7 @@ pub(crate) fn translate_moves(
 
 /// Describes the moves of a run so that two runs have the same description if they are equal after
 /// a renumbering. The actors get their numbers in the order in which the moves first name them.
-pub(crate) fn describe_moves_without_numbers(play: &Play, moves: &[ClickAction]) -> String {
+pub fn describe_moves_without_numbers(play: &Play, moves: &[ClickAction]) -> String {
     let config = play.run_config(0);
     let Ok(mut run) = Timeline::start(config) else {
         return String::new();

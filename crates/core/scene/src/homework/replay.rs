@@ -7,7 +7,7 @@ use simulation::timeline::{Click, ClickAction, Timeline};
 
 /// What the moves of a run have come to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Outcome {
+pub enum Outcome {
     /// The goal is reached after this many of them.
     Reached(usize),
     /// All are possible, but the goal is not reached.
@@ -17,7 +17,7 @@ pub(crate) enum Outcome {
 }
 
 /// Makes the moves in a version of a task, up to the first that reaches its goal.
-pub(crate) fn replay(play: &Play, moves: &[ClickAction]) -> Outcome {
+pub fn replay(play: &Play, moves: &[ClickAction]) -> Outcome {
     let Ok(mut run) = Timeline::start(play.run_config(0)) else {
         return Outcome::Impossible(0);
     };

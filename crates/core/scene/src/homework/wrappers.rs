@@ -2,7 +2,7 @@
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD_NO_PAD;
-use deck::formula::decode_entities;
+use markup::formula::decode_entities;
 use percent_encoding::percent_decode_str;
 use std::iter;
 

@@ -8,7 +8,7 @@ use crate::appearance::flight::{Arrow, FlightStatus};
 use crate::cast::{Actor, Cast};
 use crate::parse::options::resolve_message;
 use crate::parse::picture_keys::ActorResolver;
-use crate::parse::playing::PlayingPicture;
+use crate::parse::playing_picture::PlayingPicture;
 use crate::play::Play;
 use crate::schema::RawScene;
 use diagnostic::Span;

@@ -2,7 +2,7 @@
 
 use crate::play::Play;
 use crate::schema::RawScene;
-use deck::measure;
+use markup::measure;
 
 /// The width of an answer that leaves room for a text beside it, in percent of its font size.
 const SHORT_ANSWER_WIDTH: i32 = 1500;

@@ -6,7 +6,7 @@ use crate::channels::infer_role_of_set_members;
 use crate::diagram::Diagram;
 use crate::parse::options::resolve_message;
 use crate::parse::picture_keys::ActorResolver;
-use crate::parse::playing::PlayingPicture;
+use crate::parse::playing_picture::PlayingPicture;
 use crate::play::Play;
 use crate::schema::RawScene;
 use diagnostic::reader::Reader;

@@ -4,7 +4,7 @@
 use crate::exercise::formula::{Compiler, Formula};
 use crate::exercise::name_of_action;
 use crate::exercise::{Exercise, MessageFate, Problem, Question, Reason, TrickyCase};
-use crate::parse::playing::PlayingPicture;
+use crate::parse::playing_picture::PlayingPicture;
 use crate::play::Play;
 use crate::schema::SceneKey;
 use crate::schema::exercise_keys::{RawExercise, RawReason};

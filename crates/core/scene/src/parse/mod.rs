@@ -42,6 +42,7 @@ mod other_stories;
 pub mod picture_keys;
 mod picture_kind;
 mod playing;
+mod playing_picture;
 mod question_keys;
 mod reachable;
 mod script;

@@ -17,6 +17,7 @@ use crate::parse::exercise::resolve_exercise;
 use crate::parse::numbers::{self, Combination};
 use crate::parse::options::warn_about_ignored_keys;
 use crate::parse::picture_kind::sequence_diagram_settings;
+use crate::parse::playing_picture::PlayingPicture;
 use crate::parse::question_keys::{resolve_ask, resolve_preview};
 use crate::parse::setup::PlayResolver;
 use crate::parse::switches::warn_about_omitted_blocks;
@@ -27,17 +28,6 @@ use crate::{ExerciseScene, ParsedScene, PlayingScene, SceneKind};
 use diagnostic::reader::Reader;
 use std::collections::BTreeMap;
 use table::toml_reader::Spanned;
-
-/// A play and the picture that shows it, against which further keys are resolved.
-#[derive(Clone, Copy)]
-pub(super) struct PlayingPicture<'a> {
-    /// The name of the scene.
-    pub name: &'a str,
-    pub cast: &'a Cast,
-    pub play: &'a Play,
-    pub appearance: &'a Appearance,
-    pub depiction: &'a Depiction,
-}
 
 /// The parts that a scene and each of its number variants have.
 struct Parts {

@@ -15,10 +15,10 @@ use crate::play::{Interaction, Opening, Play, PlayParts, Protocols, SearchSettin
 use crate::roster::Roster;
 use crate::schema::{RawCast, RawScene};
 use deck::settings::RoleSettings;
-use deck::value_names::ValueNames;
 use diagnostic::help::Help;
 use diagnostic::reader::Reader;
 use diagnostic::{Span, suggest, with_article};
+use markup::value_names::ValueNames;
 use protocol::cluster::Cluster;
 use protocol::phrases::Phrases;
 use protocol::program::Program;

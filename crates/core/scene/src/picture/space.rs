@@ -11,7 +11,7 @@ use crate::play::Play;
 use crate::run::Run;
 use crate::run::random_runs::{FAULTS, RUNS, visit_worlds_of_random_run};
 use crate::{DisplayRegister, ValueForm};
-use deck::measure::bold_text_width;
+use markup::measure::bold_text_width;
 use protocol::cluster::Cluster;
 use protocol::evaluate::Registers;
 use protocol::program::{MessageId, Program};

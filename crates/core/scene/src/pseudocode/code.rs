@@ -1,8 +1,8 @@
 //! Turns a part of a protocol's source into pseudocode as a textbook prints it: `≥` for `>=`, `←`
 //! for an assignment, and spaces in names.
 
-use deck::code::highlight::escape_html;
 use diagnostic::Source;
+use markup::code::highlight::escape_html;
 use protocol::lexer::{Token, tokenize};
 use std::ops::Range;
 

@@ -3,10 +3,10 @@
 //! A cell's text is what the spreadsheet displays: `99.9%`, not the 0.999 that the file stores.
 //! Superscripts, subscripts, struck-out words and hyperlinks become Markdown.
 
-pub(crate) mod choice;
+pub mod choice;
 mod date_format;
 mod displayed_cell;
-pub(crate) mod excel;
+pub mod excel;
 mod excel_styles;
 mod format_code;
 mod limits;
@@ -15,7 +15,7 @@ mod markdown;
 mod number_format;
 mod open_document;
 mod open_document_styles;
-pub(crate) mod package;
+pub mod package;
 mod pictures;
 mod source;
 

@@ -2,7 +2,7 @@
 //! happens during it.
 
 use crate::authoring::story_source::{self, Sentence};
-use deck::code::highlight::html_to_plain_text;
+use markup::code::highlight::html_to_plain_text;
 use protocol::format;
 use scene::Scene;
 use scene::exercise::variant::Solution;

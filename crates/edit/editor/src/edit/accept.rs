@@ -4,8 +4,8 @@
 use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
-use crate::slice::SCENES_FILE;
 use crate::transaction::Transaction;
+use generator::site::read::deck_files::SCENES_FILE;
 use serde::Deserialize;
 use verify::authoring::accept::find_outdated_sentences;
 

@@ -1,6 +1,5 @@
 //! Gives a slide a scene, or takes it away: a new protocol, one of the deck, or a lesson's scene.
 
-use crate::deck_files::protocol_path;
 use crate::edit::scenes::{
     append_scene_copy, find_scene_name, find_unused_name, import_scene, keep_role_looks,
     release_scene,
@@ -9,18 +8,19 @@ use crate::edit::slide_table::change_slides;
 use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
-use crate::slice::SCENES_FILE;
 use crate::starter::Lesson;
 use crate::transaction::Transaction;
 use deck::columns::SlideColumn;
 use diagnostic::Source;
 use generator::site::Inputs;
+use generator::site::read::deck_files::SCENES_FILE;
+use generator::site::read::deck_files::protocol_path;
+use patch::toml_value::KeyValue;
 use protocol::program::Program;
 use scene::algorithm::list_rules;
 use scene::schema::SceneKey;
 use serde::Deserialize;
 use table::change::Change;
-use table::toml_value::KeyValue;
 
 /// A small protocol from which authors begin their own.
 struct StarterProtocol {

@@ -1,6 +1,5 @@
 //! Writes a cell of a slide, or a text of `deck.toml`. Both work while the deck has errors.
 
-use crate::deck_files::SETTINGS_FILE;
 use crate::edit::slide_table::change_slides;
 use crate::edit::text::write_translation;
 use crate::edit::{Edit, EditOutcome, check_unchanged};
@@ -9,10 +8,11 @@ use crate::outline::{cell_text, translate};
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
 use deck::columns::SlideColumn;
+use generator::site::read::deck_files::SETTINGS_FILE;
+use patch::toml_value::KeyValue;
 use serde::Deserialize;
 use table::change::Change;
-use table::toml_patch::find_toml_strings;
-use table::toml_value::KeyValue;
+use table::toml_strings::find_toml_strings;
 
 /// A request to change a cell of the slide that the envelope names.
 #[derive(Debug, Deserialize)]

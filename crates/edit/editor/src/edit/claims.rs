@@ -8,6 +8,7 @@ use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
 use diagnostic::{Diagnostics, Source, Span};
+use patch::toml_value::KeyValue;
 use protocol::format;
 use protocol::program::{MessageId, Program, RegisterId};
 use protocol::value::ActorId;
@@ -17,8 +18,7 @@ use scene::schema::SceneKey;
 use serde::Deserialize;
 use simulation::world::World;
 use std::collections::BTreeSet;
-use table::toml_patch::find_toml_strings;
-use table::toml_value::KeyValue;
+use table::toml_strings::find_toml_strings;
 use verify::authoring::record;
 use words::capitalize_sentences;
 

@@ -3,16 +3,17 @@
 //! A page does not know where its texts come from. The editor finds the field that was clicked by
 //! comparing rendered texts. So templates and published pages need no markers.
 
-use crate::deck_files::SETTINGS_FILE;
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::slice::decode_text_file;
-use deck::code::highlight::escape_html;
 use deck::columns::SlideColumn;
 use deck::slides::Slide;
-use deck::{Deck, Group, markdown};
+use deck::{Deck, Group};
 use diagnostic::{Span, has_errors};
 use generator::site::Inputs;
+use generator::site::read::deck_files::SETTINGS_FILE;
+use markup::code::highlight::escape_html;
+use markup::markdown;
 use protocol::program::Program;
 use scene::Scene;
 use scene::parse::picture_keys::{split_register_name_and_value, split_sender_receiver_label};
@@ -21,7 +22,7 @@ use scene::schema::SceneKey;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
-use table::toml_patch::{KeyedString, find_toml_strings};
+use table::toml_strings::{KeyedString, find_toml_strings};
 use table::translation::Translation;
 
 /// A text that readers or the speaker see, and that the author can change.

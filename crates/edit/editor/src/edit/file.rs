@@ -1,6 +1,5 @@
 //! Saves a text file, and keeps the scenes in step when a protocol gets other roles.
 
-use crate::deck_files::{SETTINGS_FILE, protocol_name};
 use crate::edit::animation::default_count;
 use crate::edit::scenes::{keep_role_looks, list_scenes_of_protocol};
 use crate::edit::services::rename_service;
@@ -8,12 +7,14 @@ use crate::edit::{Edit, EditOutcome, check_unchanged};
 use crate::error::EditError;
 use crate::ide::rename::rename_symbol_at;
 use crate::parsed::ParsedDeck;
-use crate::slice::{SCENES_FILE, decode_text_file};
+use crate::slice::decode_text_file;
 use crate::transaction::Transaction;
+use generator::site::read::deck_files::SCENES_FILE;
+use generator::site::read::deck_files::{SETTINGS_FILE, protocol_name};
+use patch::toml_patch::{minimal_edit, read_value};
+use patch::toml_value::KeyValue;
 use scene::schema::SceneKey;
 use serde::Deserialize;
-use table::toml_patch::{minimal_edit, read_value};
-use table::toml_value::KeyValue;
 
 /// A request to change a text file, such as a protocol.
 #[derive(Debug, Deserialize)]

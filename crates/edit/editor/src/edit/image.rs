@@ -8,12 +8,12 @@ use crate::slice::decode_text_file;
 use crate::transaction::Transaction;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use deck::caption::diagrams::render_whole_diagram;
-use deck::image::raster_image::normalize_to_nfc;
-use deck::image::{
+use generator::site::{Folder, Inputs};
+use markup::caption::diagrams::render_whole_diagram;
+use markup::image::raster_image::normalize_to_nfc;
+use markup::image::{
     EXTENSIONS, FILE_BYTES_MAX, TOTAL_BYTES_MAX, find_image_file, has_image_extension,
 };
-use generator::site::{Folder, Inputs};
 use serde::Deserialize;
 
 /// The unit in which messages give the limits for images.

@@ -1,17 +1,18 @@
 //! Sets and removes keys of `scenes.toml` and `deck.toml`.
 
-use crate::deck_files::SETTINGS_FILE;
 use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
-use crate::slice::SCENES_FILE;
 use crate::transaction::Transaction;
 use diagnostic::Source;
+use generator::site::read::deck_files::SCENES_FILE;
+use generator::site::read::deck_files::SETTINGS_FILE;
+use patch::toml_patch::read_value;
+use patch::toml_value::KeyValue;
 use serde::Deserialize;
 use serde_json::json;
 use std::sync::Arc;
-use table::toml_patch::{find_toml_strings, read_value};
-use table::toml_value::KeyValue;
+use table::toml_strings::find_toml_strings;
 
 /// A request to set or remove several keys together.
 #[derive(Debug, Deserialize)]

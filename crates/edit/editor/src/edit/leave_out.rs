@@ -9,12 +9,12 @@ use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
 use deck::columns::SlideColumn;
+use patch::toml_value::KeyValue;
 use protocol::lexer::{SpannedToken, Token, tokenize};
 use protocol::program::Program;
 use scene::schema::SceneKey;
 use serde::Deserialize;
 use table::change::Change;
-use table::toml_value::KeyValue;
 
 /// A request to leave a line out. A slide that tells a story of its own is copied first.
 #[derive(Debug, Deserialize)]

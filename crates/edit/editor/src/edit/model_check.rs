@@ -1,12 +1,11 @@
 //! Searches one scene and its protocol while an author waits.
 
-use crate::slice::{
-    SCENES_FILE, decode_text_file, reduce_deck_to_offset_context, scene_names_and_ranges,
-};
+use crate::slice::{decode_text_file, reduce_deck_to_offset_context, scene_names_and_ranges};
 use checker::result::SearchResult;
-use deck::image::has_image_extension;
 use diagnostic::Diagnostics;
+use generator::site::read::deck_files::SCENES_FILE;
 use generator::site::{self, Inputs, Progress};
+use markup::image::has_image_extension;
 use scene::Scene;
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;

@@ -4,10 +4,10 @@ use crate::edit::image::BYTES_PER_MB;
 use crate::edit::slide_table::change_slides;
 use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
-use crate::import::pdf::{PdfDocument, plan_import};
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
-use deck::image::{FILE_BYTES_MAX, TOTAL_BYTES_MAX, has_image_extension};
+use lecture::pdf::{PdfDocument, plan_import};
+use markup::image::{FILE_BYTES_MAX, TOTAL_BYTES_MAX, has_image_extension};
 
 /// An import of a PDF.
 pub struct PdfEdit {

@@ -1,6 +1,5 @@
 //! Renames, copies and deletes protocols, together with what their scenes say about them.
 
-use crate::deck_files::protocol_path;
 use crate::edit::scenes::{
     find_scene_name, find_unused_name, keep_role_looks, list_scenes_of_protocol, remove_scene,
 };
@@ -10,10 +9,11 @@ use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
 use deck::columns::SlideColumn;
+use generator::site::read::deck_files::protocol_path;
+use patch::toml_value::KeyValue;
 use scene::schema::SceneKey;
 use serde::Deserialize;
 use table::change::Change;
-use table::toml_value::KeyValue;
 
 /// The maximum number of characters in the name of a protocol.
 const NAME_LENGTH_MAX: usize = 60;

@@ -8,9 +8,9 @@ use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
 use deck::columns::SlideColumn;
+use patch::toml_value::KeyValue;
 use scene::schema::SceneKey;
 use serde::Deserialize;
-use table::toml_value::KeyValue;
 use verify::authoring::record::run_from_url_or_opening;
 
 /// A request to set the question that readers answer before they see a run.

@@ -1,24 +1,24 @@
 //! Copies and removes whole scenes, with the protocols and the looks of their roles.
 
-use crate::deck_files::{SETTINGS_FILE, protocol_path};
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
-use crate::slice::{SCENES_FILE, decode_text_file, scene_names_and_ranges};
+use crate::slice::{decode_text_file, scene_names_and_ranges};
 use crate::transaction::Transaction;
 use deck::columns::SlideColumn;
 use deck::slides::RawSlide;
 use diagnostic::Source;
 use draw::style::look::{RoleLook, SHAPES};
 use generator::site::Inputs;
+use generator::site::read::deck_files::SCENES_FILE;
+use generator::site::read::deck_files::{SETTINGS_FILE, protocol_path};
+use patch::toml_patch::{TableCopy, edit_to_append_table_copy, read_value};
+use patch::toml_value::KeyValue;
 use scene::schema::SceneKey;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::str::FromStr;
 use std::sync::Arc;
-use table::toml_patch::{
-    KeyedString, TableCopy, edit_to_append_table_copy, find_toml_strings, read_value,
-};
-use table::toml_value::KeyValue;
+use table::toml_strings::{KeyedString, find_toml_strings};
 
 /// Appends a copy of the scene `name` in `source` to `scenes.toml`, without the `omitted` keys.
 /// Returns the name of the copy.

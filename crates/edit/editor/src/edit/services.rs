@@ -3,20 +3,19 @@
 //! In `"shop > bank: ask the bank"`, only what stands before the colon names actors. Labels and
 //! sentences are prose, and stay as they are.
 
-use crate::deck_files::SETTINGS_FILE;
 use crate::edit::scenes::keep_role_looks;
 use crate::error::EditError;
 use crate::parsed::ParsedDeck;
-use crate::slice::{SCENES_FILE, decode_text_file};
+use crate::slice::decode_text_file;
 use crate::transaction::Transaction;
 use diagnostic::Source;
+use generator::site::read::deck_files::SCENES_FILE;
+use generator::site::read::deck_files::SETTINGS_FILE;
+use patch::toml_patch::{Edit, find_toml_keys, format_key, quote_in_original_style, read_value};
+use patch::toml_value::KeyValue;
 use scene::ParsedScene;
 use std::sync::Arc;
-use table::toml_patch::{
-    Edit, KeyedString, find_toml_keys, find_toml_strings, format_key, quote_in_original_style,
-    read_value,
-};
-use table::toml_value::KeyValue;
+use table::toml_strings::{KeyedString, find_toml_strings};
 
 /// The keys of a scene or a sentence whose tables have actors as their keys.
 const TABLES_BY_ACTOR: [&str; 6] = ["callouts", "cast", "fill", "names", "registers", "says"];

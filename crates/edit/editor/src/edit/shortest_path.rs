@@ -9,6 +9,7 @@ use crate::error::EditError;
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
 use generator::site::Inputs;
+use patch::toml_value::KeyValue;
 use protocol::format;
 use protocol::program::{Program, RegisterId};
 use scene::play::Play;
@@ -18,7 +19,6 @@ use simulation::timeline::Event;
 use simulation::world::{Step, World};
 use story::record::phrase_for_event;
 use story::sentences::describe_event;
-use table::toml_value::KeyValue;
 
 /// A request for a shortest run in the scene on a page.
 #[derive(Debug, Deserialize)]

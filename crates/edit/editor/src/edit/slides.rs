@@ -10,22 +10,23 @@ use crate::edit::{Edit, EditOutcome};
 use crate::error::EditError;
 use crate::merge::rows::NEW_TITLE;
 use crate::parsed::{ParsedDeck, SlideTable};
-use crate::slice::{SCENES_FILE, decode_text_file, scene_names_and_ranges};
+use crate::slice::{decode_text_file, scene_names_and_ranges};
 use crate::slide_tracker::SlideMove;
 use crate::starter::Lesson;
 use crate::transaction::Transaction;
 use deck::columns::SlideColumn;
-use deck::image::has_image_extension;
 use deck::slides::RawSlide;
 use diagnostic::Source;
 use generator::site::Inputs;
+use generator::site::read::deck_files::SCENES_FILE;
+use markup::image::has_image_extension;
+use patch::toml_patch::read_value;
+use patch::toml_value::KeyValue;
 use pulldown_cmark::{Event, Parser, Tag};
 use scene::schema::SceneKey;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use table::change::Change;
-use table::toml_patch::read_value;
-use table::toml_value::KeyValue;
 
 /// An entry in the list of all slides.
 #[derive(Debug, Serialize)]

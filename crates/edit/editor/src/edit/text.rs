@@ -1,6 +1,5 @@
 //! Writes a typed text into the cell or string that it belongs to.
 
-use crate::deck_files::SETTINGS_FILE;
 use crate::edit::fields::{
     TextField, TextLocation, find_possibly_moved_field, list_editable_fields,
 };
@@ -13,13 +12,15 @@ use crate::parsed::{ParsedDeck, page_file_name};
 use crate::transaction::Transaction;
 use diagnostic::{Diagnostics, Source};
 use generator::site::TRANSLATIONS_DIR;
+use generator::site::read::deck_files::SETTINGS_FILE;
 use generator::site::read::files::find_table_file;
 use generator::site::read::files::load_table;
+use patch::toml_patch::{self, quote_in_original_style};
+use patch::toml_value::KeyValue;
 use serde::Deserialize;
 use std::sync::Arc;
 use table::change::Change;
-use table::toml_patch::{self, find_toml_strings, quote_in_original_style};
-use table::toml_value::KeyValue;
+use table::toml_strings::find_toml_strings;
 use table::translation;
 
 /// A request to change a text field.

@@ -8,12 +8,12 @@ use crate::transaction::Transaction;
 use checker::finding::Unit;
 use diagnostic::Severity;
 use generator::site::Inputs;
+use patch::toml_value::KeyValue;
 use protocol::claim::ClaimKind;
 use scene::play::Play;
 use scene::schema::SceneKey;
 use serde::Serialize;
 use simulation::fault::{FAULTS, Fault};
-use table::toml_value::KeyValue;
 
 /// The result of the search.
 #[derive(Debug, Serialize)]

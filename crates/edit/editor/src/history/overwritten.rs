@@ -11,8 +11,8 @@ use crate::merge::FileMerger;
 use crate::merge::match_rows::{list_destinations, match_rows};
 use crate::offer::{Answer, Offer, describe_changes};
 use crate::transaction::{FileChange, SaveChanges, Transaction};
-use deck::image::has_image_extension;
 use generator::site::{Folder, Inputs};
+use markup::image::has_image_extension;
 use std::sync::Arc;
 
 impl History {

@@ -13,6 +13,7 @@ use crate::ide::{TextEdit, is_protocol};
 use crate::slice::{decode_text_file, reduce_deck_to_offset_context};
 use diagnostic::{Diagnostics, Source};
 use generator::site::{self, Inputs};
+use patch::toml_syntax::{WordContext, word_context};
 use protocol::analysis::uses::NameUse;
 use protocol::ast::STATEMENT_KEYWORDS;
 use protocol::builtin::builtin_names;
@@ -22,7 +23,6 @@ use protocol::parse::top_level_item_keywords;
 use std::collections::BTreeMap;
 use std::ops::{ControlFlow, Range};
 use std::sync::Arc;
-use table::toml_syntax::{WordContext, word_context};
 
 /// Something that can be written.
 #[derive(Clone, Debug, PartialEq, Eq)]

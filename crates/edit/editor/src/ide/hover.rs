@@ -7,7 +7,7 @@ use crate::ide::syntax::{EnclosingBlocks, is_in_comment, line_at, word_at};
 use crate::slice::decode_text_file;
 use diagnostic::Span;
 use generator::site::Inputs;
-use table::toml_syntax::{WordContext, word_context};
+use patch::toml_syntax::{WordContext, word_context};
 
 /// The description of a word.
 #[derive(Clone, Debug, PartialEq, Eq)]

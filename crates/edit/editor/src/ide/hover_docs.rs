@@ -4,11 +4,10 @@
 //! soon as it is documented as code.
 
 use crate::ide::is_protocol;
-use crate::slice::SCENES_FILE;
-use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
+use crate::ide::language_page::{language_reference, parse_markdown};
+use generator::site::read::deck_files::SCENES_FILE;
+use pulldown_cmark::{Event, Tag, TagEnd};
 
-/// The manual's page about the protocol language.
-pub const LANGUAGE_PAGE: &str = embed!("docs/language.md");
 /// The pages about the keys of a scene. If several describe a word, the first wins.
 const SCENES_PAGES: &str = concat!(
     embed!("docs/scenes.md"),
@@ -135,45 +134,6 @@ impl Manual {
     }
 }
 
-fn parse_markdown(page: &str) -> Parser<'_> {
-    Parser::new_ext(page, Options::ENABLE_TABLES)
-}
-
-/// Returns the reference of the protocol language for the editor, which has neither the manual's
-/// other pages nor its pictures.
-pub fn language_reference_html() -> String {
-    let mut is_in_image = false;
-    let events = language_reference()
-        .into_iter()
-        .filter(|event| match event {
-            Event::Start(Tag::Image { .. }) | Event::End(TagEnd::Image) => {
-                is_in_image = matches!(event, Event::Start(_));
-                false
-            }
-            Event::Start(Tag::Link { .. }) | Event::End(TagEnd::Link) => false,
-            _ => !is_in_image,
-        });
-
-    let mut html = String::new();
-    pulldown_cmark::html::push_html(&mut html, events);
-    html
-}
-
-/// Returns the reference of the protocol language, without the tutorial before it and the grammar.
-fn language_reference() -> Vec<Event<'static>> {
-    let events: Vec<Event<'static>> = parse_markdown(LANGUAGE_PAGE).collect();
-    let start = find_heading(&events, "Reference").unwrap_or(0);
-    let end = find_heading(&events, "Grammar").unwrap_or(events.len());
-    events[start..end].to_vec()
-}
-
-fn find_heading(events: &[Event<'_>], title: &str) -> Option<usize> {
-    events.windows(2).position(|pair| match pair {
-        [Event::Start(Tag::Heading { .. }), Event::Text(text)] => &**text == title,
-        _ => false,
-    })
-}
-
 /// Splits inline content into table cells, and also into sentences if `by_sentence` is set.
 fn split_into_cells_or_sentences<'a>(
     events: impl Iterator<Item = Event<'a>>,
@@ -220,13 +180,7 @@ fn split_words(code: &str) -> impl Iterator<Item = &str> {
 
 #[cfg(test)]
 mod tests {
-    use super::{SCENES_FILE, language_reference_html, lookup_docs};
-
-    #[test]
-    fn the_reference_for_the_editor_has_no_links_or_pictures() {
-        let html = language_reference_html();
-        assert!(!html.contains("<a ") && !html.contains("<img"));
-    }
+    use super::{SCENES_FILE, lookup_docs};
 
     #[test]
     fn keys_of_exercises_and_diagrams_are_described() {

@@ -5,7 +5,7 @@
 //! would suggest instead of an unknown word ([`complete`]), and a new name belongs wherever a build
 //! misses the old one ([`rename`]).
 //!
-//! Positions are byte offsets, and nothing here knows the Language Server Protocol: `cli::lsp`
+//! Positions are byte offsets, and nothing here knows the Language Server Protocol: `cli::edit::lsp`
 //! converts the results for editors, and [`code`] for the editor in a page. That keeps the
 //! protocol's many types out of the studio's WebAssembly.
 
@@ -15,6 +15,7 @@ pub mod diagnostics;
 pub mod highlight;
 pub mod hover;
 pub mod hover_docs;
+pub mod language_page;
 mod queries;
 pub mod rename;
 pub mod symbols;

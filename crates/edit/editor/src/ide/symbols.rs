@@ -1,15 +1,16 @@
 //! Turns a name in a file of a deck into its symbol, with definitions and references.
 
-use crate::deck_files::{protocol_name, protocol_path};
 use crate::ide::is_protocol;
 use crate::ide::syntax::{previous_token, word_at};
-use crate::slice::{SCENES_FILE, decode_text_file, scene_sections};
+use crate::slice::{decode_text_file, scene_sections};
 use diagnostic::{Source, Span};
 use generator::site::Inputs;
+use generator::site::read::deck_files::SCENES_FILE;
+use generator::site::read::deck_files::{protocol_name, protocol_path};
+use patch::toml_syntax::decode_all_toml_strings;
 use protocol::analysis::uses::NameUse;
 use protocol::lexer::Token;
 use std::sync::Arc;
-use table::toml_syntax::decode_all_toml_strings;
 
 /// Something with a name in a protocol, such as a role, a register or a message.
 pub struct Symbol {

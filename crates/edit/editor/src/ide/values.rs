@@ -3,18 +3,18 @@
 //! Errors cannot lead the way here, as they do elsewhere: a build only knows which words pictures
 //! show after it has played every story, which takes too long while somebody types.
 
-use crate::deck_files::SETTINGS_FILE;
 use crate::ide::syntax::word_at;
 use crate::ide::{TextEdit, is_protocol};
 use crate::slice::decode_text_file;
 use diagnostic::Source;
 use generator::site::Inputs;
+use generator::site::read::deck_files::SETTINGS_FILE;
+use patch::toml_syntax::{WordContext, word_context};
 use scene::appearance::fill::Fill;
 use scene::picture::colours::palette::Mark;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
-use table::toml_syntax::{WordContext, word_context};
 
 /// Returns the words or the styles that fit at an offset, each with the edit that writes it.
 /// Returns `None` outside the table.

@@ -10,7 +10,7 @@ use crate::merge::text::{Merged, Overlap, Versions, find_differences, merge_text
 use deck::columns::uses::SlideSchema;
 use diagnostic::Source;
 use generator::site::{Folder, TRANSLATIONS_DIR, is_slide_table};
-use table::patch::apply_change;
+use patch::table_patch::apply_change;
 use table::schema::Schema;
 use table::translation;
 

@@ -4,10 +4,10 @@
 //! by their paths in a project, so that images need no encoding.
 
 use crate::export::ExportFormat;
-use crate::import::pdf::PdfDocument;
 use crate::live::LiveStatus;
 use crate::rebuild::{JobId, SearchOutcome};
 use crate::starter::LessonSummary;
+use lecture::pdf::PdfDocument;
 use serde::{Deserialize, Serialize};
 
 /// A request from the studio's page.

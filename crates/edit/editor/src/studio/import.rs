@@ -1,10 +1,10 @@
 //! Turns the files of an uploaded archive into the files of a project.
 
-use crate::deck_files::{
+use generator::archive::Files;
+use generator::site::read::deck_files::{
     CONTENT_FOLDER, SETTINGS_FILE, TEMPLATES_FOLDER, classify_file, is_dotfile_or_node_modules,
     marks_deck, split_folder_and_name,
 };
-use generator::archive::Files;
 
 /// Finds the deck in an archive, whether the author has packed the project or only its `content/`.
 /// Returns its files by their paths in a project, and the names of the files that are left out.

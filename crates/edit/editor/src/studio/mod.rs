@@ -12,22 +12,22 @@ pub mod api;
 mod import;
 
 use crate::Workspace;
-use crate::deck_files::{
-    CONTENT_FOLDER, FileKind, SEARCH_CACHE_FILE, TEMPLATES_FOLDER, classify_file,
-    is_style_or_words, is_template_path, to_project_files,
-};
 use crate::export::{ExportFormat, Exported, export_editable_copy, export_slides};
 use crate::history::History;
-use crate::import::pdf;
 use crate::live::{EDITOR_PAGE, LiveDeck, LiveStatus, render_editor_page};
 use crate::rebuild::SearchJob;
 use crate::starter::{self, Lesson};
 use crate::studio::api::{StudioEvent, StudioRequest, StudioResponse};
 use crate::transaction::FileChange;
-use deck::image::raster_image;
 use generator::archive::{self, Files};
 use generator::site::DeckReader;
+use generator::site::read::deck_files::{
+    CONTENT_FOLDER, FileKind, SEARCH_CACHE_FILE, TEMPLATES_FOLDER, classify_file,
+    is_style_or_words, is_template_path, to_project_files,
+};
 use generator::site::{Inputs, Progress};
+use lecture::pdf;
+use markup::image::raster_image;
 use std::ops::ControlFlow;
 use std::sync::Arc;
 use verify::session::SearchEvent;

@@ -1,11 +1,11 @@
 //! Applies a change to a text table, whose cells are separated by tabs, commas, semicolons or `|`.
 
 use super::{Change, WriteTask};
-use crate::apostrophe;
-use crate::cells::RawCell;
-use crate::tsv::Table;
 use diagnostic::{Segment, Source};
 use std::ops::Range;
+use table::apostrophe;
+use table::cells::RawCell;
+use table::tsv::Table;
 
 /// Which new cells are quoted, in order of preference.
 #[derive(Clone, Copy)]
@@ -342,11 +342,11 @@ fn row_end_offset(cells: &[RawCell]) -> usize {
 
 #[cfg(test)]
 mod tests {
-    use crate::patch::tests::{
+    use crate::table_patch::tests::{
         COLUMNS, change_and_undo, insert_row_change, parse_content, random_below, random_text,
         rename_column_change, set_cell_change,
     };
-    use crate::patch::{Change, apply_change};
+    use crate::table_patch::{Change, apply_change};
 
     #[track_caller]
     fn assert_change(file: &str, change: &Change, expected: &str) {

@@ -5,11 +5,11 @@
 use super::formula::{self, CellRange, Reference};
 use super::shift;
 use super::xml::children_named;
-use crate::sheet::excel;
-use crate::sheet::package::{Package, ReadError, parse_xml};
 use roxmltree::{Document, Node};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
+use table::sheet::excel;
+use table::sheet::package::{Package, ReadError, parse_xml};
 
 /// How deeply defined names are expanded. They can refer to each other, even in a cycle.
 const DEPTH_MAX: usize = 4;

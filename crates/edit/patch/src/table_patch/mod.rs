@@ -12,13 +12,13 @@ mod shift;
 mod workbook;
 mod xml;
 
-use crate::anki;
-use crate::cells;
-use crate::change::Change;
-use crate::schema::Schema;
-use crate::sheet;
-use crate::tsv::{self, Table};
 use diagnostic::Source;
+use table::anki;
+use table::cells;
+use table::change::Change;
+use table::schema::Schema;
+use table::sheet;
+use table::tsv::{self, Table};
 
 /// Applies `change` to a table file and returns its new bytes. The change names columns as
 /// `schema` does, and the header keeps the names that it has.
@@ -414,7 +414,7 @@ fn map_cell_texts(change: &Change, transform: impl Fn(&str) -> String) -> Change
 #[cfg(test)]
 mod tests {
     use super::{Change, TableContent, apply_change, parse_table_file};
-    use crate::schema::Column;
+    use table::schema::Column;
 
     pub const COLUMNS: [Column; 4] = [
         column("title", "string", false),

@@ -5,10 +5,10 @@
 
 use super::formula::{self, CellRange, ROWS_MAX, Reference};
 use super::xml::{self, Edits, apply_edits, children_named, edit_to_replace_attribute};
-use crate::sheet::excel::row_elements;
 use quick_xml::escape::partial_escape;
 use roxmltree::{Document, Node};
 use std::ops::Range;
+use table::sheet::excel::row_elements;
 
 /// A change to the order of a sheet's rows. Row numbers are 1-based, as in the file.
 #[derive(Clone, Copy, Debug)]

@@ -12,13 +12,13 @@ use super::xml::{
     edits_to_remove_elements, escape_cell_text,
 };
 use super::{Change, WriteTask, excel_table};
-use crate::apostrophe;
-use crate::sheet::package::{Package, is_forbidden_in_xml};
-use crate::sheet::{self, excel};
 use diagnostic::{SheetCell, format_thousands};
 use roxmltree::{Document, Node};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Write};
+use table::apostrophe;
+use table::sheet::package::{Package, is_forbidden_in_xml};
+use table::sheet::{self, excel};
 use zip::ZipWriter;
 use zip::result::ZipResult;
 
@@ -696,19 +696,19 @@ fn refers_to_sheet(xml: &str, name: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use crate::patch::tests::{
+    use crate::table_patch::tests::{
         COLUMNS, change_and_undo, insert_row_change, parse_content, random_below, random_text,
         rename_column_change, set_cell_change,
     };
-    use crate::patch::{Change, apply_change};
-    use crate::sheet::package::Package;
+    use crate::table_patch::{Change, apply_change};
     use std::io::{Cursor, Write};
+    use table::sheet::package::Package;
     use zip::ZipWriter;
     use zip::write::SimpleFileOptions;
 
     const SAMPLE_WORKBOOKS: [&[u8]; 2] = [
-        include_bytes!("../../../../tests/spreadsheets/libreoffice.xlsx"),
-        include_bytes!("../../../../tests/spreadsheets/openpyxl.xlsx"),
+        include_bytes!("../../../../../tests/spreadsheets/libreoffice.xlsx"),
+        include_bytes!("../../../../../tests/spreadsheets/openpyxl.xlsx"),
     ];
 
     #[test]

@@ -1,10 +1,10 @@
 //! Collects the images and macros of an imported deck, and checks them as a build would.
 
-use deck::caption::{CaptionContext, CaptionRoles, render_caption};
-use deck::formula::macros::Macros;
-use deck::image::{self, Image};
 use diagnostic::{Severity, Source};
-use importer::host::{CopiedImage, Host, count_text_bytes, is_too_long};
+use markdown_reader::host::{CopiedImage, Host, count_text_bytes, is_too_long};
+use markup::caption::{CaptionContext, CaptionRoles, render_caption};
+use markup::formula::macros::Macros;
+use markup::image::{self, Image};
 use std::cell::Cell as Counter;
 use std::collections::BTreeMap;
 use table::tsv::Cell;

@@ -8,11 +8,11 @@ mod repair;
 mod report;
 mod serialize;
 
-use crate::import::markdown::assets::Assets;
+use crate::markdown::assets::Assets;
 use diagnostic::Source;
 use generator::site::Inputs;
-pub use importer::host::MARP_SETTINGS;
-use importer::host::{TEXT_BYTES_MAX, is_too_long};
+pub use markdown_reader::host::MARP_SETTINGS;
+use markdown_reader::host::{TEXT_BYTES_MAX, is_too_long};
 use std::collections::BTreeMap;
 
 /// The start of a ZIP archive, such as a PowerPoint file.
@@ -31,7 +31,7 @@ pub struct ImportedDeck {
 }
 
 /// Imports the deck in the file `name`. `read_file` and `list_sheets` are those of
-/// [`importer::host::Host`], and take a path relative to the folder of that file.
+/// [`markdown_reader::host::Host`], and take a path relative to the folder of that file.
 ///
 /// # Errors
 ///
@@ -57,7 +57,7 @@ pub fn import_markdown(
     }
 
     let mut assets = Assets::new(read_file, list_sheets);
-    let mut deck = importer::convert_deck(name, &source.text, &mut assets)?;
+    let mut deck = markdown_reader::convert_deck(name, &source.text, &mut assets)?;
     if deck.slides.iter().all(|slide| slide.is_hidden) {
         return Err("has no visible slides; import the Markdown file that contains them".into());
     }

@@ -3,11 +3,11 @@
 //! Each round builds the deck, and traces every error back to a setting or a cell. A setting is
 //! removed. A cell gives up more of its markup the more rounds have failed: see [`Repair`].
 
-use crate::import::markdown::serialize::{Column, SlideTable, write_setting, write_settings};
-use deck::markdown::foreign_markup::START_OF_NOTES;
+use crate::markdown::serialize::{Column, SlideTable, write_setting, write_settings};
 use diagnostic::{Diagnostic, Severity};
 use generator::site::{self, Inputs};
-use importer::{Deck, Slide, escape_line};
+use markdown_reader::{Deck, Slide, escape_line};
+use markup::markdown::foreign_markup::START_OF_NOTES;
 use std::cmp::{Ordering, Reverse};
 use std::ops::ControlFlow;
 

@@ -1,7 +1,7 @@
 //! Turns an imported deck into a report of what it has, and what could not be carried over.
 
 use diagnostic::format_count_with_noun;
-use importer::{Deck, Slide};
+use markdown_reader::{Deck, Slide};
 use std::collections::BTreeMap;
 
 /// A loss on more slides than this gets one line for all of them, or it would bury the others.

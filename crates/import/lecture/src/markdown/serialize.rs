@@ -1,6 +1,6 @@
 //! Turns an imported deck into the texts of `slides.tsv` and `deck.toml`.
 
-use importer::{Deck, Slide};
+use markdown_reader::{Deck, Slide};
 use table::apostrophe::escape_formula;
 
 /// The text of `slides.tsv`, with the places of its cells.

@@ -1,10 +1,10 @@
 //! Finds the earlier version of a PDF among the files and rows of a deck.
 
-use crate::import::pdf::page_files::{Files, find_unused_folder, page_path};
-use crate::import::pdf::page_matching::{PageMatch, match_pages};
+use crate::pdf::page_files::{Files, find_unused_folder, page_path};
+use crate::pdf::page_matching::{PageMatch, match_pages};
 use deck::columns::SlideColumn;
-use deck::image::pdf_page::{self, PageText};
 use deck::slides::RawSlide;
+use markup::image::pdf_page::{self, PageText};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A folder is an earlier version of a PDF if more than one in so many of its pages are still

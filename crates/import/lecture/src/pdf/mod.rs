@@ -13,26 +13,25 @@ mod shared_images;
 mod summary;
 mod titles;
 
-use crate::import::pdf::earlier_import::{EarlierImport, shows_page};
-use crate::import::pdf::page_files::{Files, folder_name, page_path, stem, write_pages};
-use crate::import::pdf::row_order::{Row, order_rows};
-use crate::import::pdf::row_updates::{set_cell, update_earlier_rows};
-use crate::import::pdf::shared_images::{link_to_files, list_unused_images, write_images};
-use crate::import::pdf::summary::{PageCounts, format_summary};
-use crate::import::pdf::titles::{escape_markdown, list_titles};
+use crate::pdf::earlier_import::{EarlierImport, shows_page};
+use crate::pdf::page_files::{Files, folder_name, page_path, stem, write_pages};
+use crate::pdf::row_order::{Row, order_rows};
+use crate::pdf::row_updates::{set_cell, update_earlier_rows};
+use crate::pdf::shared_images::{link_to_files, list_unused_images, write_images};
+use crate::pdf::summary::{PageCounts, format_summary};
+use crate::pdf::titles::{escape_markdown, list_titles};
 use deck::columns::SlideColumn;
-use deck::image::pdf_page;
 use deck::settings;
 use deck::slides::RawSlide;
 use generator::page::templates::built_in;
+use markup::image::pdf_page;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use table::apostrophe::escape_formula;
 use table::change::Change;
 
-/// A PDF whose pages `crates/pdf` has converted.
-#[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+/// A PDF whose pages `crates/import/pdf` has converted.
+#[derive(Debug, Deserialize, ts_rs::TS)]
 pub struct PdfDocument {
     /// The name of its file.
     pub name: String,
@@ -161,7 +160,7 @@ impl NewPages<'_> {
 
     fn notes_cell(&self, page: usize) -> String {
         let notes = self.document.notes.get(page).map_or("", String::as_str);
-        let lines: Vec<String> = notes.lines().map(importer::escape_line).collect();
+        let lines: Vec<String> = notes.lines().map(markdown_reader::escape_line).collect();
         lines.join("<br>")
     }
 

@@ -3,7 +3,7 @@
 //! Each pair of an old and a new page gets a score for its similarity. Three passes then match the
 //! pages that have kept their order, those that have moved, and those that have been rewritten.
 
-use deck::image::pdf_page::{self, PageText};
+use markup::image::pdf_page::{self, PageText};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The similarity from which two pages in the same order are versions of each other, in percent.

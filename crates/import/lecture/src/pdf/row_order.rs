@@ -3,7 +3,7 @@
 //! Each new or moved page goes after the one that precedes it in the PDF. A page and the lecturer's
 //! own slides after it form a group, which stays together.
 
-use crate::import::pdf::earlier_import::{EarlierImport, find_page, shows_page};
+use crate::pdf::earlier_import::{EarlierImport, find_page, shows_page};
 use deck::slides::RawSlide;
 
 /// A row of the table after an import.

@@ -1,11 +1,11 @@
 //! Brings the rows of an earlier import up to date, without losing what the lecturer has written.
 
-use crate::import::pdf::earlier_import::{EarlierImport, shows_page};
-use crate::import::pdf::page_files::{Files, folder_name};
-use crate::import::pdf::titles::{escape_markdown, list_titles};
+use crate::pdf::earlier_import::{EarlierImport, shows_page};
+use crate::pdf::page_files::{Files, folder_name};
+use crate::pdf::titles::{escape_markdown, list_titles};
 use deck::columns::SlideColumn;
-use deck::image::pdf_page;
 use deck::slides::RawSlide;
+use markup::image::pdf_page;
 use std::collections::{BTreeMap, BTreeSet};
 use table::change::Change;
 

@@ -1,10 +1,10 @@
 //! Turns the images that several pages of a PDF share into files beside those pages.
 
-use crate::import::pdf::page_files::Files;
+use crate::pdf::page_files::Files;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use deck::image::pdf_page::{IMAGE_ID_DIGITS, IMAGE_PREFIX, image_file_name};
 use deck::slides::RawSlide;
+use markup::image::pdf_page::{IMAGE_ID_DIGITS, IMAGE_PREFIX, image_file_name};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Replaces each link to `#image=N` with a link to the file of that image.

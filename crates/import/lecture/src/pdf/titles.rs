@@ -1,6 +1,6 @@
 //! Turns the titles of imported pages into the titles of slides.
 
-use deck::image::pdf_page::PageText;
+use markup::image::pdf_page::PageText;
 
 /// Returns the title of each page. A page without one continues the page before it, and those at
 /// the start get `fallback`.

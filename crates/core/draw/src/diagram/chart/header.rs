@@ -5,7 +5,7 @@ use crate::diagram::elements::{BOLD, DY_CENTRED, text_at};
 use crate::geometry::{Point, Rect, point};
 use crate::layout::card::FontMetrics;
 use crate::number::Percent;
-use deck::measure;
+use markup::measure;
 use scene::diagram::chart::Chart;
 use svg::node::element::{Group, Text};
 

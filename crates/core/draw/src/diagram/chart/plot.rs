@@ -8,7 +8,7 @@ use crate::diagram::chart::header;
 use crate::diagram::elements::DY_CENTRED;
 use crate::diagram::label_colour::colour_name;
 use crate::geometry::{ORIGIN, Point, Rect, Size, point};
-use deck::measure;
+use markup::measure;
 use scene::appearance::fill::Fill;
 use scene::diagram::chart::Chart;
 use svg::node::element::{Group, Path, Text};

@@ -10,7 +10,7 @@ use crate::layout::needs::DiagramSize;
 use crate::layout::state_tag;
 use crate::layout::viewport::WIDE;
 use crate::number::{Percent, count_to_i32};
-use deck::measure;
+use markup::measure;
 use scene::diagram::grid::{CELLS_MIN, Grid, LabelledRegister};
 use scene::{DisplayRegister, Picture, ValueForm};
 

@@ -9,7 +9,7 @@ use crate::diagram::grid::painter::{GridCellKind, GridPainter};
 use crate::diagram::obstacle::Obstacle;
 use crate::geometry::{Point, Rect, Side, Size, point};
 use crate::number::Percent;
-use deck::measure;
+use markup::measure;
 use svg::node::element::{Group, Text};
 
 // Lengths are in percent of the font size.

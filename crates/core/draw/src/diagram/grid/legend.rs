@@ -3,7 +3,7 @@
 use crate::geometry::{Point, point};
 use crate::layout::card::FontMetrics;
 use crate::number::Percent;
-use deck::measure;
+use markup::measure;
 use scene::diagram::grid::Grid;
 
 // Lengths are in percent of the font size.

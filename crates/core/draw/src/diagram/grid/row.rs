@@ -9,7 +9,7 @@ use crate::diagram::obstacle::Obstacle;
 use crate::geometry::{Rect, point};
 use crate::number::{Percent, count_to_i32};
 use crate::parts::shape_parts::with_fill;
-use deck::measure;
+use markup::measure;
 use scene::DisplayRegister;
 use scene::appearance::fill::Fill;
 use scene::cast::Actor;

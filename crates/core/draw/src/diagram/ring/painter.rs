@@ -11,7 +11,7 @@ use crate::geometry::{Point, Rect, point, polyline};
 use crate::number::{Percent, count_to_i32};
 use crate::parts::figure::draw_rounded_rect;
 use crate::parts::shape_parts::with_fill;
-use deck::measure;
+use markup::measure;
 use scene::cast::Actor;
 use scene::diagram::ring::{Ring, RingState};
 use svg::node::element::{Circle, Group, Path, Text};

@@ -15,7 +15,7 @@ use crate::layout::scale::Scale;
 use crate::layout::shapes::ShapeLayout;
 use crate::layout::{Connection, Format, Layout};
 use crate::number::{Percent, count_to_i32};
-use deck::measure;
+use markup::measure;
 use scene::cast::{Actor, RoleIndex};
 use scene::diagram::ring::Ring;
 use scene::picture::describe;

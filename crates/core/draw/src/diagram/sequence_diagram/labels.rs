@@ -6,7 +6,7 @@ use crate::diagram::obstacle::Obstacle;
 use crate::geometry::{Point, Size, point, text_rect};
 use crate::number::Percent;
 use crate::style::look::RoleLooks;
-use deck::measure;
+use markup::measure;
 use scene::appearance::fill::Fill;
 use scene::picture::colours::palette::Palette;
 use scene::picture::sequence_diagram::EventMark;

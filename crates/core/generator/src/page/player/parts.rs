@@ -120,7 +120,7 @@ mod tests {
 
     #[test]
     fn everything_that_the_module_for_lists_computes_is_known() {
-        let module = include_str!("../../../../../web/player/simulation/lists.js");
+        let module = include_str!("../../../../../../web/player/simulation/lists.js");
         let (_, computes) = module.split_once("const OF_LISTS = {").expect("it begins");
         let names = computes.lines().filter_map(|line| {
             let (name, _) = line.strip_prefix("  ")?.split_once(": ")?;

@@ -4,13 +4,12 @@ use crate::page::context::BakedContext;
 use crate::page::embed;
 use crate::page::renderer::PageRenderer;
 use crate::page::slide::script::Player;
+use crate::page::slide_parts::{Baking, SimulationReason};
 use crate::rules::view::render_card;
 use bake::film::{Film, View};
-use bake::obstacle::Obstacle;
 use bake::shots::{BakedSlide, RuleCard, film_slide};
 use bake::tree::RunTree;
 use scene::Scene;
-use std::fmt;
 
 /// A scene that keeps the simulator, although its deck has the key `bake`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,29 +19,6 @@ pub struct SimulatedScene {
     /// The reason.
     pub reason: SimulationReason,
 }
-
-/// Why a scene is not baked. It prints as the end of the sentence "… because …".
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SimulationReason {
-    /// The deck's `player.js` replaces the replayer, too.
-    OwnPlayer,
-    /// The scene itself is the reason.
-    Scene(Obstacle),
-}
-
-impl fmt::Display for SimulationReason {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            SimulationReason::OwnPlayer => {
-                write!(f, "the deck has its own `player.js`")
-            }
-            SimulationReason::Scene(obstacle) => obstacle.fmt(f),
-        }
-    }
-}
-
-/// A baked slide, or why it has to simulate its runs.
-pub(crate) type Baking = Result<BakedSlide, SimulationReason>;
 
 impl PageRenderer<'_> {
     /// Returns `None` if the deck does not ask for baking, or the slide at `index` does not play.

@@ -4,11 +4,12 @@ use crate::page::slide::controls::describe_message_faults;
 use crate::page::slide::fit::{self, SLIDE_WIDTH};
 use crate::page::slide::sentences::list_earlier_violations;
 use crate::page::slide::text::visible_blocks;
-use deck::caption::tree::Node;
-use deck::code::highlight::html_to_plain_text;
-use deck::measure::WordWidths;
+use crate::page::slide_parts::Band;
 use deck::slides::Slide;
 use draw::number::{count_to_i32, format_two_decimals_max};
+use markup::caption::tree::Node;
+use markup::code::highlight::html_to_plain_text;
+use markup::measure::WordWidths;
 use protocol::claim::ClaimKind;
 use protocol::program::TextPart;
 use scene::Scene;
@@ -31,7 +32,7 @@ const TYPICAL_VALUE: &str = "Request 1";
 
 /// A typical window of one of the four shapes, in pixels.
 #[derive(Clone, Copy)]
-pub(super) struct Window {
+pub struct Window {
     /// Its position in [`WINDOWS`].
     pub index: usize,
     /// The name of its shape in the style sheet.
@@ -82,15 +83,6 @@ pub(super) const LOW_WINDOW: Window = Window {
     ..WIDE_WINDOW
 };
 pub(super) const WINDOWS: [Window; 4] = [WIDE_WINDOW, SQUARE_WINDOW, TALL_WINDOW, LOW_WINDOW];
-
-/// The contents of the band at one moment. Buttons do not shrink with the text, so they are counted
-/// separately.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Band {
-    /// The height of the text, in percent of the font size.
-    text_percent: i32,
-    n_rows: i32,
-}
 
 impl Band {
     /// Returns the one that needs most room.

@@ -9,10 +9,10 @@ use crate::page::slide::sentences::{list_earlier_violations, story_sentences_htm
 use crate::page::slide::{homework, listing};
 use crate::rules::algorithm::AlgorithmFigure;
 use crate::rules::view;
-use deck::code::highlight::escape_html;
 use deck::slides::Slide;
 use draw::diagram::space_time_diagram;
 use draw::style::look::RoleLooks;
+use markup::code::highlight::escape_html;
 use protocol::format;
 use protocol::program::LabelId;
 use scene::Scene;

@@ -1,6 +1,6 @@
 //! Turns the variants of an exercise into what its page and its sheets show.
 
-use deck::code::highlight::escape_html;
+use markup::code::highlight::escape_html;
 use protocol::format;
 use protocol::value::Value;
 use scene::Scene;

@@ -4,12 +4,12 @@
 //! The numbers match `slide.css`, `plain.css` and `text.css` in `templates/style/`. On slides
 //! without a drawn picture, the browser measures the text and picks its size.
 
-use deck::caption::Caption;
-use deck::caption::tree::{Kind, Node};
-use deck::code::highlight::html_to_plain_text;
-use deck::measure::{TextWidth, WordWidths, bold_text_width, wrap_text};
 use deck::slides::Slide;
 use draw::number::count_to_i32;
+use markup::caption::Caption;
+use markup::caption::tree::{Kind, Node};
+use markup::code::highlight::html_to_plain_text;
+use markup::measure::{TextWidth, WordWidths, bold_text_width, wrap_text};
 use std::ops::Range;
 
 /// The length of the CSS variable `--unit` on that screen, in pixels.
@@ -445,7 +445,7 @@ impl Measurer {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use deck::caption::render_for_test;
+    use markup::caption::render_for_test;
 
     #[test]
     fn a_text_is_split_into_lines_rows_and_paragraphs() {

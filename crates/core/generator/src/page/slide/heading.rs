@@ -6,8 +6,8 @@ use crate::page::slide::controls::describe_message_faults;
 use crate::page::slide::text;
 use crate::page::slide::text::caption_and_standalone_images;
 use crate::page::slide::text_box::{caption_stays, find_instruction};
-use deck::code::highlight::escape_html;
 use deck::slides::Slide;
+use markup::code::highlight::escape_html;
 use scene::Scene;
 use std::borrow::Cow;
 

@@ -1,6 +1,6 @@
 //! Turns the goal of homework into the table on its page. That does not give the solution away.
 
-use deck::code::highlight::escape_html;
+use markup::code::highlight::escape_html;
 use protocol::ast::Operator;
 use protocol::claim::ClaimKind;
 use protocol::program::{Condition, Expr, Register, RegisterId, TextPart};

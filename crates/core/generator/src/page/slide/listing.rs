@@ -5,8 +5,8 @@
 //! readers may toggle carry their label: `<code data-line='adopt'>`. Lines that are `off` are
 //! omitted, unless the scene enables them or lets readers do so.
 
-use deck::code::highlight::highlight_protocol_line;
 use draw::style::look::RoleLooks;
+use markup::code::highlight::highlight_protocol_line;
 use protocol::program::{LabelId, Program, Rule, Statement};
 use protocol::visit;
 use std::collections::{BTreeMap, BTreeSet};

@@ -8,7 +8,8 @@ use crate::page::renderer::PageRenderer;
 use crate::page::slide::exercise;
 use crate::page::slide::exercise::ExerciseContext;
 use crate::page::slide::script::Player;
-use crate::page::slide::text_box::{TextBox, measure_text_boxes};
+use crate::page::slide::text_box::measure_text_boxes;
+use crate::page::slide_parts::TextBox;
 use crate::page::{
     MEDIA_PORTRAIT, MEDIA_SHORT, MEDIA_SIDE_PANEL, MEDIA_SQUARE, MEDIA_WIDE, MEDIA_ZOOMED, csp,
     embed,

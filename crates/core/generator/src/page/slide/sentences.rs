@@ -1,6 +1,6 @@
 //! Turns the beats of a story into sentences in HTML, with the verdicts that they reach.
 
-use deck::code::highlight::escape_html;
+use markup::code::highlight::escape_html;
 use scene::Scene;
 use scene::play::Play;
 use story::Story;

@@ -4,12 +4,13 @@ use crate::page::player::parts;
 use crate::page::renderer::{PageRenderer, SlideStyle};
 use crate::page::slide::fit::UNIT_PX;
 use crate::page::slide::text::TextStyles;
-use crate::page::slide::text_box::{BRIEF_WORDS_MAX, TextBox};
+use crate::page::slide::text_box::BRIEF_WORDS_MAX;
 use crate::page::slide::{fit, text};
-use deck::code::highlight::html_to_plain_text;
+use crate::page::slide_parts::TextBox;
 use deck::slides::Slide;
 use draw::number::format_two_decimals_max;
 use draw::storyboard::Storyboard;
+use markup::code::highlight::html_to_plain_text;
 use scene::Scene;
 use tera::Value;
 

@@ -2,11 +2,11 @@
 
 use crate::page::context::TakeawaysContext;
 use crate::page::renderer::PageRenderer;
-use deck::caption::Caption;
-use deck::caption::images::{Backdrop, SlideImages};
-use deck::caption::tree::{Kind, Node};
 use deck::columns::SlideColumn;
 use deck::slides::Slide;
+use markup::caption::Caption;
+use markup::caption::images::{Backdrop, SlideImages};
+use markup::caption::tree::{Kind, Node};
 use scene::Scene;
 use std::borrow::Cow;
 

@@ -9,16 +9,17 @@
 //! those are a little smaller. `templates/style/pictured.css` lays the slide out with these
 //! numbers.
 
-use crate::page::slide::band::{Band, BandTexts, LOW_WINDOW, TALL_WINDOW, WIDE_WINDOW, WINDOWS};
+use crate::page::slide::band::{BandTexts, LOW_WINDOW, TALL_WINDOW, WIDE_WINDOW, WINDOWS};
 use crate::page::slide::fit::{self, SLIDE_WIDTH, UNIT_PX};
 use crate::page::slide::text::visible_blocks;
+use crate::page::slide_parts::{Band, TextBox};
 use deck::Deck;
-use deck::caption::tree::{Kind, Node};
-use deck::measure::regular_text_width;
 use deck::slides::Slide;
 use draw::layout::viewport::{TALL, Viewport, WIDE};
 use draw::number::{count_to_i32, format_two_decimals_max};
 use draw::storyboard::{Storyboard, Storyboards};
+use markup::caption::tree::{Kind, Node};
+use markup::measure::regular_text_width;
 use scene::Scene;
 use std::borrow::Cow;
 
@@ -62,29 +63,6 @@ const SECTION_WIDTH_MAX: i32 = 230;
 /// The gap between them, and the room for a logo.
 const SECTION_GAP: i32 = 24;
 const LOGO_WIDTH: i32 = 130;
-
-/// The sizes of a slide's texts, and the room that they get.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct TextBox {
-    sentence_size: i32,
-    /// The size of a caption that stays.
-    caption_size: i32,
-    /// The band in each of the [`WINDOWS`].
-    bands: [Band; 4],
-    /// The height of a caption that stays, in each of them.
-    caption_heights: [i32; 4],
-    /// The font size and the number of lines of the headline on a phone.
-    phone_headline_size: i32,
-    n_phone_headline_lines: usize,
-    /// The width that the section and the logo take from the line of the headline.
-    aside_width: i32,
-    /// How much lower than usual the picture is laid out in a wide window.
-    pub extra_height: i32,
-    /// Whether the caption stands below the panel.
-    pub caption_stays: bool,
-    /// Whether there is room for it there, or for that of a neighbour.
-    pub has_caption_room: bool,
-}
 
 /// Returns whether a caption stands below the panel. In a deck without stories, even a short one
 /// does, because no sentence takes its place.

@@ -1,11 +1,11 @@
 //! Refuses a deck whose slides show too many bytes of images, before a host has read any.
 
-use deck::image::{Image, SHOWN_BYTES_MAX, deferred, has_image_extension, look_up_image};
-use deck::slides::image_uses::list_image_names;
 use deck::slides::public_table::write_public_table;
 use deck::slides::slide_scenes::SceneNames;
 use deck::slides::slide_table::JoinedTable;
 use diagnostic::{Diagnostic, Source};
+use markup::image::{Image, SHOWN_BYTES_MAX, deferred, has_image_extension, look_up_image};
+use markup::image_uses::list_image_names;
 use std::collections::BTreeMap;
 
 type Files = BTreeMap<String, Vec<u8>>;

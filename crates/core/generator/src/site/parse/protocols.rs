@@ -2,8 +2,8 @@
 
 use crate::site::inputs::Folder;
 use deck::settings::RoleSettings;
-use deck::value_names::ValueNames;
 use diagnostic::{Diagnostics, Source};
+use markup::value_names::ValueNames;
 use protocol::program::{Program, RoleName};
 use scene::cast::RoleNames;
 use scene::play::Protocols;

@@ -1,9 +1,9 @@
 //! Renders the Markdown in scenes and in the comments of protocols as HTML.
 
-use deck::caption;
-use deck::caption::tree::Kind;
-use deck::caption::{Caption, CaptionContext};
 use diagnostic::{Diagnostic, Diagnostics, Source, Span};
+use markup::caption;
+use markup::caption::tree::Kind;
+use markup::caption::{Caption, CaptionContext};
 use scene::ParsedScene;
 use scene::play::Protocols;
 use scene::texts::SceneTexts;

@@ -3,12 +3,11 @@
 //! A project is the folder that `synod new` creates: the deck is in `content/`, and its own
 //! templates are in `templates/`. All paths are relative, with `/` between folders.
 
-use crate::slice::SCENES_FILE;
-use deck::image;
-use generator::archive::Files;
-use generator::site::TRANSLATIONS_DIR;
-use generator::site::read::files::TABLE_EXTENSIONS;
-use generator::site::{Inputs, TABLE_PATH_ENTRY, TRANSLATIONS_PATH_ENTRY, is_slide_table};
+use crate::archive::Files;
+use crate::site::TRANSLATIONS_DIR;
+use crate::site::read::files::TABLE_EXTENSIONS;
+use crate::site::{Inputs, TABLE_PATH_ENTRY, TRANSLATIONS_PATH_ENTRY, is_slide_table};
+use markup::image;
 use std::path::Path;
 
 /// The folder of the deck in a project.
@@ -20,6 +19,8 @@ pub const PROTOCOLS_FOLDER: &str = "protocols/";
 
 /// The settings of a deck.
 pub const SETTINGS_FILE: &str = "deck.toml";
+/// The scenes of a deck.
+pub const SCENES_FILE: &str = "scenes.toml";
 /// The cached search results of a deck.
 pub const SEARCH_CACHE_FILE: &str = ".checks";
 

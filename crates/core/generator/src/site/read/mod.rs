@@ -15,6 +15,7 @@
 //! stored with it. Those about the file are reported by `DeckReader::read`, and those about its
 //! rows by the next stage, `site::parse`. [`files`] finds and decodes the files.
 
+pub mod deck_files;
 pub mod files;
 pub mod templates;
 

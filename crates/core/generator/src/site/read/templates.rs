@@ -3,9 +3,9 @@
 use crate::page::templates::built_in;
 use crate::page::templates::built_in::TemplateFiles;
 use crate::site::inputs::Folder;
-use deck::image::strip_embedded_images;
 use diagnostic::help::Help;
 use diagnostic::{Diagnostic, Diagnostics, Source, suggest};
+use markup::image::strip_embedded_images;
 
 /// Returns the built-in templates, overridden and extended by the deck's own. Warns about those
 /// that no page uses.

@@ -8,7 +8,7 @@ use crate::appearance::fill::{Fill, FillSource};
 use crate::cast::{Actor, RoleIndex};
 use crate::play::Play;
 use crate::{DisplayRegister, Picture};
-use deck::caption::Caption;
+use markup::caption::Caption;
 use protocol::format;
 use protocol::program::MessageId;
 use simulation::world::Envelope;
@@ -345,7 +345,7 @@ mod tests {
 
     #[test]
     fn only_a_bold_text_that_is_a_value_is_coloured() {
-        let text = deck::caption::render_for_test("**Add 10**, x and **not x**");
+        let text = markup::caption::render_for_test("**Add 10**, x and **not x**");
         let expected = "<strong data-fill=\"yellow\">Add 10</strong>, x and <strong>not x</strong>";
         assert_eq!(palette().colour_bold_values(&text), expected);
         assert_eq!(
