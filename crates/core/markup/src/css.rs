@@ -2,12 +2,12 @@
 
 use cssparser::{ParseError, Parser, Token};
 
-/// A CSS rule, as slices of the source.
+/// A CSS rule or declaration, as slices of the source.
 #[derive(Clone, Copy, Debug)]
 pub struct Rule<'a> {
     /// The whole rule, with the whitespace and comments before it.
     pub text: &'a str,
-    /// The part before its block: selectors, or `@media …`.
+    /// The part before its block or its semicolon: selectors, `@media …`, or a declaration.
     pub prelude: &'a str,
     /// The text between its braces. `None` for a rule without a block, and for the text after the
     /// last rule.
@@ -24,22 +24,16 @@ pub fn parse_css_rules(css: &str) -> Vec<Rule<'_>> {
         parser.skip_whitespace();
         let start = parser.position();
 
-        let (end, block) = loop {
+        let (end, block, is_last) = loop {
             let end = parser.position();
             match parser.next().cloned() {
-                Ok(Token::CurlyBracketBlock) => break (end, Some(consume_block(&mut parser))),
-                Ok(Token::Semicolon) => break (end, None),
+                Ok(Token::CurlyBracketBlock) => {
+                    break (end, Some(consume_block(&mut parser)), false);
+                }
+                Ok(Token::Semicolon) => break (end, None, false),
                 Ok(token) if opens_block(&token) => drop(consume_block(&mut parser)),
                 Ok(_) => {}
-                Err(_) => {
-                    let text = parser.slice_from(text_start);
-                    rules.push(Rule {
-                        text,
-                        prelude: "",
-                        block: None,
-                    });
-                    return rules;
-                }
+                Err(_) => break (end, None, true),
             }
         };
 
@@ -49,6 +43,9 @@ pub fn parse_css_rules(css: &str) -> Vec<Rule<'_>> {
             prelude,
             block,
         });
+        if is_last {
+            return rules;
+        }
     }
 }
 
@@ -171,6 +168,47 @@ pub fn replace_unit(value: &str, unit: &str, replacement: &str) -> String {
     }
 }
 
+/// Calls `parse` for the block that the last token has opened, unless that is nested too deeply.
+pub(crate) fn parse_block<'i>(parser: &mut Parser<'i>, parse: impl FnOnce(&mut Parser<'i>)) {
+    let _ = parser.parse_nested_block(|inner| {
+        parse(inner);
+        Ok::<_, ParseError<()>>(())
+    });
+}
+
+/// Empties each comment. It cannot go entirely, because it may separate two words.
+pub fn remove_comments(css: &str) -> String {
+    fn collect(parser: &mut Parser<'_>, comments: &mut Vec<(usize, usize)>) {
+        loop {
+            let start = parser.position().byte_index();
+            match parser.next_including_whitespace_and_comments() {
+                Err(_) => return,
+                Ok(Token::Comment(_)) => comments.push((start, parser.position().byte_index())),
+                Ok(
+                    Token::CurlyBracketBlock
+                    | Token::SquareBracketBlock
+                    | Token::ParenthesisBlock
+                    | Token::Function(_),
+                ) => parse_block(parser, |inner| collect(inner, comments)),
+                Ok(_) => {}
+            }
+        }
+    }
+
+    let mut comments = Vec::new();
+    if css.contains("/*") {
+        collect(&mut Parser::new(css), &mut comments);
+    }
+    let mut output = String::new();
+    let mut copied = 0;
+    for (start, end) in comments {
+        output += &css[copied..start];
+        output += "/**/";
+        copied = end;
+    }
+    output + &css[copied..]
+}
+
 /// Whether a token opens a bracket or a function call.
 fn opens_block(token: &Token<'_>) -> bool {
     use Token::{CurlyBracketBlock, Function, ParenthesisBlock, SquareBracketBlock};
@@ -204,7 +242,7 @@ mod tests {
             ("b, c[d=\"}\"]", Some(" e: f(;) ; --g: '}' ")),
             ("@import 'h'", None),
             ("@media i", Some(" j { k: l } ")),
-            ("", None),
+            ("m", None),
         ];
         assert_eq!(parts, expected);
         let block = all[0].block.expect("it has one");

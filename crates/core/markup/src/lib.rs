@@ -24,6 +24,7 @@
 
 pub mod caption;
 pub mod code;
+pub mod css;
 pub mod formula;
 pub mod image;
 pub mod image_uses;

@@ -1,6 +1,6 @@
 //! Parses the colours out of a theme's CSS, mixes them, and measures their contrast.
 
-use crate::style::css;
+use markup::css;
 use std::collections::BTreeMap;
 use std::ops::Range;
 

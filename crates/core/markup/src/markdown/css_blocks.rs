@@ -1,5 +1,6 @@
 //! Turns pasted CSS into its blocks of declarations. Selectors and conditions are not read.
 
+use crate::css::{Rule, parse_css_rules};
 use cssparser::{ParseError, Parser, ToCss, Token};
 use std::collections::BTreeMap;
 
@@ -45,29 +46,20 @@ impl CssReader {
     /// Returns the declarations of each block in a style sheet. A `style` attribute is one block.
     pub fn read_blocks(&mut self, css: &str) -> Vec<Vec<Declaration>> {
         let mut blocks = Vec::new();
-        self.read_block(&mut Parser::new(css), 0, &mut blocks);
+        self.read_block(css, 0, &mut blocks);
         blocks
     }
 
-    fn read_block(
-        &mut self,
-        input: &mut Parser<'_>,
-        depth: usize,
-        blocks: &mut Vec<Vec<Declaration>>,
-    ) {
+    fn read_block(&mut self, css: &str, depth: usize, blocks: &mut Vec<Vec<Declaration>>) {
         let mut found = Vec::new();
-        while !input.is_exhausted() {
-            let (statement, has_block) = read_statement(input);
-            if !has_block {
-                found.extend(split_declaration(statement));
-            } else if depth == NESTING_MAX {
-                found.push((statement.trim().to_string(), "{…}"));
-            } else if styles_elements(statement) {
-                // It cannot fail, because the inner call reads to the end of the block.
-                let _ = input.parse_nested_block(|inner| {
-                    self.read_block(inner, depth + 1, blocks);
-                    Ok::<(), ParseError<()>>(())
-                });
+        for Rule { prelude, block, .. } in parse_css_rules(css) {
+            match block {
+                None => found.extend(split_declaration(prelude)),
+                Some(_) if depth == NESTING_MAX => found.push((prelude.to_string(), "{…}")),
+                Some(block) if styles_elements(prelude) => {
+                    self.read_block(block, depth + 1, blocks)
+                }
+                Some(_) => {}
             }
         }
 
@@ -130,24 +122,6 @@ fn read_word(value: &mut Parser<'_>) -> Option<String> {
         Ok::<_, ParseError<()>>(block.slice_from(start))
     });
     Some(format!("{}{})", token.to_css_string(), arguments.ok()?))
-}
-
-/// Returns the text up to the next `;` or `{`, and whether a block follows it.
-fn read_statement<'i>(input: &mut Parser<'i>) -> (&'i str, bool) {
-    input.skip_whitespace();
-    let start = input.position();
-    loop {
-        let has_block = match input.next() {
-            Ok(Token::CurlyBracketBlock) => true,
-            Ok(Token::Semicolon) => false,
-            Ok(_) => continue,
-            Err(_) => return (input.slice_from(start), false),
-        };
-        return (
-            input.slice_from(start).trim_end_matches([';', '{']),
-            has_block,
-        );
-    }
 }
 
 /// Splits a statement into its property and its value. A browser skips a malformed one, too.

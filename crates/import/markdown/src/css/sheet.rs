@@ -3,7 +3,7 @@
 use crate::css::selector::{Identity, Selector};
 use crate::dom::is_one_of;
 use crate::text::strip_around;
-use cssparser::{ParseError, Parser, Token};
+use markup::css::{parse_css_rules, remove_comments};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -153,37 +153,11 @@ struct Statement<'c> {
 }
 
 fn split_statements(css: &str) -> Vec<Statement<'_>> {
-    let mut parser = Parser::new(css);
-    let mut statements = Vec::new();
-    let mut text = String::new();
-    loop {
-        let start = parser.position();
-        let token = parser.next_including_whitespace_and_comments().cloned();
-        let block = match token {
-            Ok(Token::CurlyBracketBlock) => Some(consume_block(&mut parser)),
-            Ok(Token::Semicolon) | Err(_) => None,
-            Ok(Token::Comment(_)) => continue,
-            Ok(Token::Function(_) | Token::ParenthesisBlock | Token::SquareBracketBlock) => {
-                consume_block(&mut parser);
-                text += parser.slice_from(start);
-                continue;
-            }
-            Ok(_) => {
-                text += parser.slice_from(start);
-                continue;
-            }
-        };
-
-        statements.push(Statement {
-            text: text.trim().to_string(),
-            block,
-        });
-        text.clear();
-        // The tokenizer reports the end of the input as an error.
-        if token.is_err() {
-            return statements;
-        }
-    }
+    let statements = parse_css_rules(css).into_iter().map(|rule| Statement {
+        text: remove_comments(rule.prelude).replace("/**/", ""),
+        block: rule.block,
+    });
+    statements.collect()
 }
 
 fn parse_declaration(text: &str) -> Option<Declaration> {
@@ -221,16 +195,6 @@ fn parse_import(text: &str) -> Vec<&str> {
         .step_by(2)
         .take(n_paths)
         .collect()
-}
-
-/// Consumes the block that has just been opened, and returns the text inside it.
-fn consume_block<'c>(parser: &mut Parser<'c>) -> &'c str {
-    let inner = parser.parse_nested_block(|inner| {
-        let start = inner.position();
-        while inner.next().is_ok() {}
-        Ok::<_, ParseError<()>>(inner.slice_from(start))
-    });
-    inner.unwrap_or_default()
 }
 
 /// Removes the `//` comments of SCSS.

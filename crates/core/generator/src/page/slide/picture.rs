@@ -20,7 +20,7 @@ use draw::stage;
 use draw::stage::SlidePicture;
 use draw::stage::for_player::PictureData;
 use draw::storyboard::Storyboard;
-use draw::style::css;
+use markup::css;
 use scene::Scene;
 use scene::picture::describe;
 use std::collections::BTreeMap;

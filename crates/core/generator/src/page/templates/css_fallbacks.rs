@@ -7,8 +7,8 @@
 //! `@supports not`. This also works for a deck's custom themes and styles.
 
 use cssparser::Token;
-use draw::style::css::{self, Rule};
 use draw::style::theme;
+use markup::css::{self, Rule};
 use std::fmt::Write;
 
 /// A CSS feature that a browser may lack.

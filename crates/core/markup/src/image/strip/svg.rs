@@ -2,8 +2,8 @@
 
 use super::svg_geometry::Coordinates;
 use super::svg_shown::{Role, SVG, ShownNodes, XLINK, own_text};
-use super::svg_styles::remove_comments;
 use super::{NESTING_MAX, replace_data_urls, strip_data_url};
+use crate::css::remove_comments;
 use crate::image::pdf_page;
 use memchr::memmem;
 use roxmltree::{Attribute, Document, NS_XML_URI, Node, ParsingOptions};

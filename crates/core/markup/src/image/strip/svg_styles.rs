@@ -4,7 +4,8 @@
 //! Only a rule with a simple selector, such as `g.answer`, can hide an element. Any other rule may
 //! show all that the end of its selector matches. So in doubt an element stays.
 
-use cssparser::{ParseError, Parser, Token};
+use crate::css::{parse_block, remove_comments};
+use cssparser::{Parser, Token};
 use roxmltree::Node;
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::cell::OnceCell;
@@ -504,45 +505,4 @@ pub(super) fn plain_attribute<'a>(element: Node<'a, '_>, name: &str) -> Option<&
     let mut attributes = element.attributes();
     let found = attributes.find(|found| found.name() == name && found.namespace().is_none());
     Some(found?.value())
-}
-
-/// Calls `parse` for the block that the last token has opened, unless that is nested too deeply.
-fn parse_block<'i>(parser: &mut Parser<'i>, parse: impl FnOnce(&mut Parser<'i>)) {
-    let _ = parser.parse_nested_block(|inner| {
-        parse(inner);
-        Ok::<_, ParseError<()>>(())
-    });
-}
-
-/// Empties each comment. It cannot go entirely, because it may separate two words.
-pub(super) fn remove_comments(css: &str) -> String {
-    fn collect(parser: &mut Parser<'_>, comments: &mut Vec<(usize, usize)>) {
-        loop {
-            let start = parser.position().byte_index();
-            match parser.next_including_whitespace_and_comments() {
-                Err(_) => return,
-                Ok(Token::Comment(_)) => comments.push((start, parser.position().byte_index())),
-                Ok(
-                    Token::CurlyBracketBlock
-                    | Token::SquareBracketBlock
-                    | Token::ParenthesisBlock
-                    | Token::Function(_),
-                ) => parse_block(parser, |inner| collect(inner, comments)),
-                Ok(_) => {}
-            }
-        }
-    }
-
-    let mut comments = Vec::new();
-    if css.contains("/*") {
-        collect(&mut Parser::new(css), &mut comments);
-    }
-    let mut output = String::new();
-    let mut copied = 0;
-    for (start, end) in comments {
-        output += &css[copied..start];
-        output += "/**/";
-        copied = end;
-    }
-    output + &css[copied..]
 }
