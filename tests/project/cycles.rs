@@ -14,9 +14,15 @@ type Graph = BTreeMap<String, BTreeSet<String>>;
 
 #[test]
 fn the_modules_of_a_package_form_no_cycle() {
-    let packages = list_folder(&root().join("crates")).into_values();
+    let groups = list_folder(&root().join("crates")).into_values();
+    let packages = groups
+        .filter(|group| group.is_dir())
+        .flat_map(|group| list_folder(&group).into_values());
     let mut n_imports = 0;
-    for package in packages.chain([root()]).filter(|path| path.is_dir()) {
+    for package in packages
+        .chain([root()])
+        .filter(|path| path.join("src").is_dir())
+    {
         let graph = read_graph(&package.join("src"));
         n_imports += graph.values().flatten().count();
         let cycles = keep_cycles(graph);

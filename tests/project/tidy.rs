@@ -6,6 +6,27 @@ use std::path::PathBuf;
 use std::process::Command;
 use support::files::list_folder;
 
+/// The folders in `crates/` that have several packages.
+const GROUPS: [&str; 4] = ["core", "edit", "import", "export"];
+
+/// The core turns a deck into pages, and can be read without any other product.
+#[test]
+fn the_core_depends_on_no_package_outside_it() {
+    let core = root().join("crates/core");
+    let names = list_folder(&core).into_keys();
+    let arguments = Vec::from_iter(names.map(|name| format!("--package=synod-{name}")));
+    let arguments = arguments.iter().map(String::as_str);
+    let used = features(&Vec::from_iter(
+        arguments.chain(["--edges=normal,build,dev"]),
+    ));
+
+    let ours = Vec::from_iter(used.iter().filter(|line| line.starts_with("synod-")));
+    assert!(ours.len() > 10, "packages are named differently now");
+    for package in ours {
+        assert!(package.contains(&*core.to_string_lossy()), "{package}");
+    }
+}
+
 /// Otherwise the command and its tests would each compile whatever uses such a package.
 #[test]
 fn the_command_and_its_tests_use_the_same_features() {
@@ -57,8 +78,17 @@ fn files_have_a_summary_and_short_lines() {
 #[test]
 fn the_architecture_map_names_every_folder() {
     let page = fs::read_to_string(root().join("docs/architecture.md")).expect("it is there");
-    for (parent, indent) in [("", ""), ("src", "  "), ("crates", "  ")] {
-        for entry in fs::read_dir(root().join(parent)).expect("the folder is there") {
+    for (parent, indent) in [
+        ("", ""),
+        ("src", "  "),
+        ("src/cli", "    "),
+        ("crates", "  "),
+    ]
+    .into_iter()
+    .map(|(parent, indent)| (parent.to_string(), indent))
+    .chain(GROUPS.map(|group| (format!("crates/{group}"), "    ")))
+    {
+        for entry in fs::read_dir(root().join(&parent)).expect("the folder is there") {
             let entry = entry.expect("it can be listed");
             let name = entry.file_name().to_string_lossy().into_owned();
             if entry.path().is_dir() && !name.starts_with('.') && name != "target" {

@@ -4,6 +4,8 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
+use std::process::Command;
+use support::files::list_folder;
 use yaml_rust2::{Yaml, YamlLoader};
 
 /// The path by which other workflows call the test workflow.
@@ -192,9 +194,25 @@ fn the_tests_run_for_every_push_and_every_pull_request() {
 #[test]
 fn ci_pins_the_version_of_rust_whose_warnings_count() {
     let workflows = repository_workflows();
-    let image = workflows["tests.yml"]["jobs"]["test"]["container"].as_str();
     let pinned = concat!("rust:", env!("CARGO_PKG_RUST_VERSION"), "-");
-    assert!(image.is_some_and(|image| image.starts_with(pinned)));
+    for (name, job) in [("tests.yml", "test"), ("nightly.yml", "part")] {
+        let image = workflows[name]["jobs"][job]["container"].as_str();
+        assert!(image.is_some_and(|it| it.starts_with(pinned)), "{name}");
+    }
+}
+
+/// The nightly workflow runs what `tests/run parts` lists.
+#[test]
+fn every_folder_of_tests_is_a_part_of_the_full_suite() {
+    let tests = repository_root().join("tests");
+    let listed = Command::new(tests.join("run")).arg("parts").output();
+    let listed = String::from_utf8(listed.expect("it starts").stdout).expect("it is text");
+    for folder in [tests.join("browser"), tests] {
+        for (name, path) in list_folder(&folder) {
+            let is_subject = path.join("mod.rs").is_file();
+            assert!(!is_subject || listed.lines().any(|it| it == name), "{name}");
+        }
+    }
 }
 
 #[test]
