@@ -520,6 +520,11 @@ fn small_cases_keep_their_meaning() {
         ),
         (
             "a.qmd",
+            "```{=html}\n<p><span data-qmd=\"**x**\"></span> <span data-qmd-base64=\"eQ==\"></span>\n```",
+            "A\t**x** y\n",
+        ),
+        (
+            "a.qmd",
             "::: {layout=\"[1,3]\"}\na\n\nb\n:::",
             "::left 25%::",
         ),

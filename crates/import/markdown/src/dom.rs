@@ -4,6 +4,9 @@
 //! tags that stand for the syntax of other programs can be anywhere.
 
 use crate::text::normalize;
+use crate::text::strip_around;
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
 use html5ever::tendril::StrTendril;
 use html5ever::tokenizer::states::RawKind;
 use html5ever::tokenizer::{
@@ -210,6 +213,19 @@ struct OpenElements {
     stack: Vec<Element>,
 }
 
+/// Returns the content of an element that has it as Markdown in an attribute, as the cells of
+/// Quarto's generated tables do.
+fn render_quarto_attribute(element: &Element) -> Option<Vec<Node>> {
+    let markdown = match element.attributes.get("data-qmd-base64") {
+        Some(encoded) => String::from_utf8(BASE64_STANDARD.decode(encoded).ok()?).ok()?,
+        None => element.attributes.get("data-qmd")?.clone(),
+    };
+    let mut html = String::new();
+    pulldown_cmark::html::push_html(&mut html, pulldown_cmark::Parser::new(&markdown));
+    let inner = strip_around(html.trim(), "<p>", "</p>").unwrap_or(&html);
+    Some(Element::parse(inner).children)
+}
+
 impl OpenElements {
     fn append(&mut self, node: Node) {
         let Some(parent) = self.stack.last_mut() else {
@@ -230,6 +246,7 @@ impl OpenElements {
             self.attach(element.attributes);
             return;
         }
+        element.children = render_quarto_attribute(&element).unwrap_or_default();
         self.close_implied(&element.name);
 
         // Notes may be one level deeper, or their content would end up on the slide.
