@@ -62,11 +62,10 @@ function shrink(jobs) {
     for (const range of ranges) range[range.job.isWhole() ? "fits" : "fails"] = middleOf(range);
   }
   for (const { job, fits } of ranges) setZoom(job, fits);
-  listIllegible(ranges.map(({ job }) => job));
   return hopeless;
 }
 
-/** @param {Job[]} jobs */
+/** Short slides are small only because many share a sheet. @param {Job[]} jobs */
 function listIllegible(jobs) {
   /** @param {HTMLElement} block */
   const isIllegible = (block) => block.offsetHeight
@@ -75,6 +74,7 @@ function listIllegible(jobs) {
   const { dataset } = document.documentElement;
   const pages = new Set(dataset.tooSmall?.split(" "));
   for (const { sheet, parts } of jobs) {
+    if (sheet.dataset.room !== "long" && !parts.some((part) => part.style.zoom)) continue;
     const blocks = parts.flatMap((part) => [part, ...findAll("p, li, pre, td", part)]);
     const page = sheet.closest("[id]")?.id;
     if (page && blocks.some(isIllegible)) dataset.tooSmall = [...pages.add(page)].join(" ");
@@ -93,6 +93,7 @@ export function shrinkToSheets(sheets) {
     ({ sheet, parts: findAll(BODY, sheet), isWhole: () => fitsOn(sheet) }));
   shrink(shrink(jobs).map((job) =>
     ({ ...job, parts: [...job.parts, ...findAll(HEADLINE, job.sheet)] })));
+  listIllegible(jobs);
 }
 
 /** Makes texts narrow enough that may continue on the next page. @param {HTMLElement[]} texts */
@@ -103,4 +104,5 @@ export function shrinkToWidth(texts) {
     isWhole: () => ![text, ...findAll(COLUMNS, text)].some(isTooWide),
   }));
   shrink(jobs.filter(({ parts }) => parts.length));
+  listIllegible(jobs);
 }

@@ -40,6 +40,13 @@ pub async fn long_and_wide_slides_are_whole_in_every_export(_: &mut Browser) {
     }
 }
 
+pub async fn title_of_a_section_stays_on_its_line(_: &mut Browser) {
+    let table = "title\tsubtitle\nCover\t\nWe are **L**oading\t\n";
+    let project = create_project(&[("deck.toml", "title = \"A\""), ("slides.tsv", table)]);
+    assert!(try_synod(&project, "pdf a.pdf --print 4").status.success());
+    assert!(read_pdf(&project.path().join("a.pdf")).contains("We are Loading"));
+}
+
 /// Returns a deck in which every word has a number of its own, and those words.
 fn create_long_deck() -> (TempDir, BTreeSet<String>) {
     let mut numbers = 1000..;
