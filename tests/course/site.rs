@@ -49,6 +49,26 @@ fn a_course_has_its_title_parts_order_and_redirects() {
     assert!(read(&folder, "dist/a/1.html").contains("href=\"../search.html\""));
 }
 
+#[test]
+fn a_link_to_a_missing_slide_of_another_lesson_is_an_error() {
+    for (target, is_right) in [
+        ("a/99.html#beat=1", false),
+        ("a/1.html", true),
+        ("b/7.html", true),
+        ("absent/99.html", true),
+    ] {
+        let folder = create_temp_deck();
+        let table = format!("state\ttitle\tsubtitle\n0\tA\t[x](../{target})\n1\tB\tC\n");
+        fs::write(folder.path().join("content/slides.tsv"), table).expect("it can be written");
+        fs::write(folder.path().join("course.toml"), COURSE).expect("it can be written");
+        let output = run_synod(folder.path(), &["site"]);
+        let (_, errors) = stdout_and_stderr(&output);
+        assert_eq!(output.status.success(), is_right, "{target}: {errors}");
+        let has_place = errors.contains("no page `a/99.html`") && errors.contains("slides.tsv:2");
+        assert_eq!(has_place, !is_right, "{errors}");
+    }
+}
+
 /// Builds the site again with another course file, and returns what the command prints.
 fn rebuild(folder: &TempDir, course: &str) -> String {
     fs::write(folder.path().join("course.toml"), course).expect("it can be written");

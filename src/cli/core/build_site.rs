@@ -27,7 +27,7 @@ use generator::page::context::Card;
 use generator::page::course::series::{
     SOURCE_ARCHIVE, STUDIO_FOLDER, Series, SiteDeck, url_to_copy_deck_in_studio,
 };
-use generator::site::course::{Course, build_redirects};
+use generator::site::course::{Course, build_redirects, check_links_between_lessons};
 use generator::site::front_page::build_front_page;
 use generator::site::read::files::translation_languages;
 use generator::site::screen::Selection;
@@ -135,6 +135,7 @@ fn build_in_memory(
     let title = site.title.as_ref().or(course.title.as_ref());
     let title = title.map_or(DEFAULT_TITLE, String::as_str);
     let mut diagnostics = Diagnostics::new();
+    check_links_between_lessons(&course, &named, &mut diagnostics);
     let redirects = build_redirects(&course, &named, &templates, &mut diagnostics);
     let front = build_front_page(&templates, title, &site.links, &cards, &mut diagnostics);
     print_diagnostics(options, &diagnostics);

@@ -45,9 +45,10 @@ pub use crate::columns::Group;
 
 use crate::settings::Settings;
 use crate::slides::{Slide, Slides};
-use diagnostic::{Diagnostic, Diagnostics};
+use diagnostic::{Diagnostic, Diagnostics, Span};
 use markup::caption::{Caption, CaptionContext};
 use markup::image::Image;
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 use table::toml_reader::Spanned;
 use table::tsv::Cell;
@@ -115,25 +116,36 @@ impl Deck {
     }
 
     /// Gives each link to another deck the target that `change` returns for its folder and its
-    /// page. Without one, it becomes plain text.
-    pub fn change_links_to_other_decks(&mut self, change: &dyn Fn(&str, &str) -> Option<String>) {
-        let change = |target: &str| {
-            if let Some(path) = target.strip_prefix("../")
-                && let Some((folder, page)) = path.split_once('/')
-            {
-                return change(folder, page);
-            }
-            Some(target.to_string())
+    /// page. Without one, it becomes plain text. Returns the links that stay, as `folder/page`.
+    pub fn change_links_to_other_decks(
+        &mut self,
+        change: &dyn Fn(&str, &str) -> Option<String>,
+    ) -> Vec<Spanned<String>> {
+        let kept = RefCell::new(Vec::new());
+        let change_in = |text: &mut Caption, span: &Span| {
+            text.change_links(&|target: &str| {
+                let path = target.strip_prefix("../").unwrap_or_default();
+                let Some((folder, page)) = path.split_once('/') else {
+                    return Some(target.to_string());
+                };
+                let changed = change(folder, page)?;
+                let (value, span) = (path.to_string(), span.clone());
+                kept.borrow_mut().push(Spanned { value, span });
+                Some(changed)
+            });
         };
 
-        self.footer.change_links(&change);
+        if let Some(footer) = &self.settings.footer {
+            change_in(&mut self.footer, &footer.span);
+        }
         for slide in &mut self.slides {
             let lines = [&mut slide.title, &mut slide.headline, &mut slide.question];
             let blocks = [&mut slide.caption, &mut slide.more, &mut slide.notes];
             for text in lines.into_iter().chain(blocks) {
-                text.change_links(&change);
+                change_in(text, &slide.span);
             }
         }
+        kept.into_inner()
     }
 }
 

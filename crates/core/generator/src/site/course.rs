@@ -9,6 +9,7 @@ use crate::site::inputs::Folder;
 use crate::site::output::Site;
 use diagnostic::reader::Reader;
 use diagnostic::{Diagnostic, Diagnostics, Source, suggest};
+use percent_encoding::percent_decode_str;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use table::toml_reader::{self, Spanned, TableReader};
@@ -147,6 +148,29 @@ pub fn build_redirects(
         }
     }
     pages
+}
+
+/// Reports each link from one of the lessons to a page that another of them lacks.
+pub fn check_links_between_lessons(
+    course: &Course,
+    sites: &[(&str, &Site)],
+    diagnostics: &mut Diagnostics,
+) {
+    let originals = sites.iter().map(|(_, site)| *site);
+    let editions = originals.flat_map(|site| [site].into_iter().chain(site.translations.values()));
+    let mut checked = BTreeSet::new();
+    for link in editions.flat_map(|site| &site.links_to_other_decks) {
+        let path = link.value.split(['#', '?']).next().unwrap_or_default();
+        let path = percent_decode_str(path).decode_utf8_lossy().into_owned();
+        // Whether the other files are written depends on the command.
+        let is_slide = path.ends_with(".html") && !path.ends_with("/deck.html");
+        let is_missing = find_site_with_page(sites, follow_moves(course, &path)).is_none();
+        let place = (link.span.source.path.clone(), link.span.range.start);
+        if is_slide && is_missing && checked.insert((place, path.clone())) {
+            let (value, span) = (path, link.span.clone());
+            diagnostics.push(missing_page_error(&Spanned { value, span }, sites));
+        }
+    }
 }
 
 /// Maps each earlier path, in each language, to the path of a page that exists.

@@ -132,7 +132,7 @@ fn build_with_cache(
         if has_errors(diagnostics) {
             return None;
         }
-        link_to_other_decks(content.deck.as_mut()?, decks, translation);
+        let links_to_other_decks = link_to_other_decks(content.deck.as_mut()?, decks, translation);
 
         // Give each scene its storyboard, from which all its pictures are drawn.
         let slideshow = Slideshow::new(&mut content)?;
@@ -145,6 +145,10 @@ fn build_with_cache(
             files: &files,
             templates: &templates,
         };
-        render_site(&slideshow, &target, scene_cache, on_progress, diagnostics)
+        let site = render_site(&slideshow, &target, scene_cache, on_progress, diagnostics)?;
+        Some(Site {
+            links_to_other_decks,
+            ..site
+        })
     })
 }

@@ -10,6 +10,7 @@ use scene::Scene;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use table::toml_reader::Spanned;
 
 /// A finished deck.
 #[derive(Debug, Default)]
@@ -56,6 +57,9 @@ pub struct Site {
     /// All images in its texts.
     #[doc(hidden)]
     pub images: Vec<Arc<Image>>,
+    /// The targets of its links to other decks, such as `raft/3.html#beat=2`.
+    #[doc(hidden)]
+    pub links_to_other_decks: Vec<Spanned<String>>,
     /// The same deck in other languages, by language tag. The tag is also the name of its folder.
     pub translations: BTreeMap<String, Site>,
 }

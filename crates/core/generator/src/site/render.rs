@@ -22,6 +22,7 @@ use checker::threads;
 use deck::Deck;
 use diagnostic::{Diagnostics, has_errors};
 use std::collections::BTreeMap;
+use table::toml_reader::Spanned;
 use table::translation::Translation;
 
 /// What the pages of a deck depend on besides its content.
@@ -138,12 +139,12 @@ fn create_renderer<'a>(
 }
 
 /// Makes plain text of the links to decks that the site lacks, and adjusts those of a translation,
-/// which lies one folder deeper.
+/// which lies one folder deeper. Returns the links that stay.
 pub(super) fn link_to_other_decks(
     deck: &mut Deck,
     decks: Option<&[SiteDeck]>,
     translation: Option<&Translation>,
-) {
+) -> Vec<Spanned<String>> {
     deck.change_links_to_other_decks(&|folder, page| {
         let exists = decks.is_none_or(|all| all.iter().any(|other| other.folder == folder));
         exists.then(|| match translation {
@@ -155,7 +156,7 @@ pub(super) fn link_to_other_decks(
             ),
             None => format!("../{folder}/{page}"),
         })
-    });
+    })
 }
 
 /// The file name and contents of a page.
