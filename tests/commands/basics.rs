@@ -92,6 +92,14 @@ fn a_failed_build_keeps_the_old_output_and_pipes_get_no_colours() {
 }
 
 #[test]
+fn the_theme_of_a_lone_table_is_chosen_beside_it() {
+    let folder = tempfile::TempDir::new().expect("a folder can be made");
+    fs::write(folder.path().join("talk.tsv"), "title\tsubtitle\nA\tB\n").expect("it is new");
+    let (out, _) = stdout_and_stderr(&run_synod(folder.path(), &["theme", "mine"]));
+    assert!(out.contains("add this line to deck.toml:"), "{out}");
+}
+
+#[test]
 fn a_theme_of_ones_own_is_a_copy_of_the_built_in_one() {
     let folder = create_temp_deck();
     let built_in = include_str!("../../templates/theme/calm.css");

@@ -2,11 +2,14 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::core::fs::disk;
+use crate::cli::core::fs::sibling_tables::list_tables;
 use crate::cli::core::terminal::paths::ShownPath;
 use crate::cli::core::terminal::print::{print_bytes, print_unless_quiet};
 use crate::cli::failure::Failure;
 use deck::settings;
 use generator::page::templates::built_in;
+use generator::site::read::deck_files::SETTINGS_FILE;
+use std::path::Path;
 
 /// Writes a copy of the built-in theme to the deck's own templates, as the theme `name`, or prints
 /// it.
@@ -29,7 +32,13 @@ pub fn copy_or_print_default_theme(options: &Options, name: Option<&str>) -> Res
     disk::create_folder_if_missing(&folder)?;
     disk::write_atomically(&file, text.as_bytes())?;
 
-    let (file, settings) = (file.shown(), options.content.join("deck.toml"));
+    // The settings of a table with a name of its own are beside it.
+    let has_lone_table = !options.content.exists() && !list_tables(Path::new(".")).is_empty();
+    let settings = match has_lone_table {
+        true => SETTINGS_FILE.into(),
+        false => options.content.join(SETTINGS_FILE),
+    };
+    let file = file.shown();
     let hint = format!(
         "To use it, add this line to {}:\n\n  theme = \"{name}\"\n",
         settings.shown()
