@@ -9,6 +9,8 @@
 //! times, and the median of the ratios within each turn: it hardly depends on what else the machine
 //! is doing.
 
+use rand::rngs::Xoshiro128PlusPlus;
+use rand::{RngExt, SeedableRng};
 use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -59,24 +61,21 @@ fn main() {
     );
 
     for (slides, turns) in [(24, 21), (1_000, 9), (10_000, 5)] {
-        let content = folder.path().join(format!("deck-{slides}"));
-        write_deck(&content, slides, |_| CAPTION.to_string());
-        let other = before.as_ref().map_or_else(
-            || prepare_hugo_build(&folder.path().join(format!("hugo-{slides}")), slides, None),
-            |before| Some(synod_build_command(before, &content)),
-        );
-        let name = format!("{slides} text slides");
-        compare_builds(
-            &name,
-            &synod_build_command(&synod, &content),
-            other.as_ref(),
-            turns,
-        );
-        if before.is_none() {
-            let site = folder.path().join(format!("inlined-{slides}"));
-            let hugo = prepare_hugo_build(&site, slides, Some(&render_text_slide()));
-            let synod = synod_build_command(&synod, &content);
-            compare_builds("  the same job", &synod, hugo.as_ref(), turns);
+        for (kind, caption) in [("short", short_caption as Caption), ("long", long_caption)] {
+            let path = |name| folder.path().join(format!("{name}-{kind}-{slides}"));
+            write_deck(&path("deck"), slides, caption);
+            let ours = synod_build_command(&synod, &path("deck"));
+            let other = before.as_ref().map_or_else(
+                || prepare_hugo_build(&path("hugo"), slides, caption, None),
+                |before| Some(synod_build_command(before, &path("deck"))),
+            );
+            let name = format!("{slides} {kind} captions");
+            compare_builds(&name, &ours, other.as_ref(), turns);
+            if before.is_none() {
+                let page = render_text_slide();
+                let hugo = prepare_hugo_build(&path("inlined"), slides, caption, Some(&page));
+                compare_builds("  the same job", &ours, hugo.as_ref(), turns);
+            }
         }
     }
 
@@ -114,6 +113,32 @@ fn main() {
         });
         compare_builds(language, &coloured, Some(&plain), 21);
     }
+}
+
+/// Returns the caption of the slide with a number.
+type Caption = fn(u32) -> String;
+
+fn short_caption(_: u32) -> String {
+    CAPTION.to_string()
+}
+
+/// Returns about 650 characters of sentences that no other slide has, with a few marked words.
+fn long_caption(slide: u32) -> String {
+    let words = Vec::from_iter(CAPTION.split([' ', ',', '.']).filter(|it| !it.is_empty()));
+    let mut rng = Xoshiro128PlusPlus::seed_from_u64(slide.into());
+    let mut text = String::from("Then");
+    while text.len() < 650 {
+        let word = words[rng.random_range(0..words.len())].trim_matches('*');
+        text += &match rng.random_range(0..40) {
+            0 => format!(" <span class='acceptor'>{word}</span>"),
+            1 => format!(" **{word}**"),
+            2 => format!(" {word} ({})", rng.random_range(1..100)),
+            3..6 => format!(" {word}. It’s"),
+            6..9 => format!(" {word},"),
+            _ => format!(" {word}"),
+        };
+    }
+    text + " ends."
 }
 
 /// A program and its arguments. The output folder is appended when it runs.
@@ -171,21 +196,27 @@ fn write_hugo_assets(site_dir: &Path, page: &str) -> &'static str {
 
 /// Writes a hugo site with the same texts, and with the code of `page` if that is given. Returns
 /// the command that builds it, or `None` if hugo is not installed.
-fn prepare_hugo_build(site_dir: &Path, slides: u32, page: Option<&str>) -> Option<CommandLine> {
+fn prepare_hugo_build(
+    site_dir: &Path,
+    slides: u32,
+    caption: Caption,
+    page: Option<&str>,
+) -> Option<CommandLine> {
     let hugo = find_hugo_binary()?;
     let pages = site_dir.join("content/slides");
     fs::create_dir_all(&pages).expect("it is new");
     fs::create_dir_all(site_dir.join("layouts")).expect("it is new");
-    let settings =
-        "title = \"A deck\"\ndisableKinds = [\"taxonomy\", \"term\", \"rss\", \"sitemap\"]\n";
+    let settings = "title = \"A deck\"\ndisableKinds = [\"taxonomy\", \"term\", \"rss\", \"sitemap\"]\n\
+         markup.goldmark.renderer.unsafe = true\n";
     fs::write(site_dir.join("hugo.toml"), settings).expect("it can be written");
     let end = page.map_or("</html>", |page| write_hugo_assets(site_dir, page));
     let layout = LAYOUT.replace("</html>", end);
     fs::write(site_dir.join("layouts/all.html"), layout).expect("it can be written");
     for slide in 0..slides {
         let text = format!(
-            "---\ntitle: Slide {slide}\nweight: {}\n---\n{CAPTION}\n",
-            slide + 1
+            "---\ntitle: Slide {slide}\nweight: {}\n---\n{}\n",
+            slide + 1,
+            caption(slide)
         );
         fs::write(pages.join(format!("{slide}.md")), text).expect("it can be written");
     }

@@ -18,7 +18,7 @@ use simulation::settle::Drive;
 use simulation::world::{Rules, Step, World};
 use std::ops::ControlFlow;
 use std::path::Path;
-use synod::site::{self, Inputs, Progress};
+use synod::site::{Inputs, Progress};
 use verify::session::SearchEvent;
 
 /// A search of Paxos. `cast` has the numbers of clients, proposers, acceptors and learners.
@@ -390,7 +390,7 @@ fn the_deck_has_been_searched_as_it_is() {
         assert!(!searches, "run `synod verify`: {done:?} is not kept");
         ControlFlow::Continue(())
     };
-    let content = site::load_content(&inputs, &mut hear, &mut found);
+    let content = generator::site::load_content(&inputs, &mut hear, &mut found);
     assert!(found.is_empty(), "{}", report::render(&found));
     assert!(content.verdicts.len() > 20 && content.verdicts.iter().all(|verdict| verdict.kept));
 }

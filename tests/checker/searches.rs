@@ -16,7 +16,7 @@ use support::binary::synod_binary;
 use support::deck::{HEADER, make_inputs, try_build};
 use support::reference_runs::FORKS;
 use support::watch_process::WatchProcess;
-use synod::site::{self, Inputs, Progress, Site};
+use synod::site::{Inputs, Progress, Site};
 use verify::session::SearchEvent;
 
 /// Returns a deck with one slide, whose scene plays `protocol` and has the keys in `scene`.
@@ -340,7 +340,7 @@ fn a_search_reports_progress_while_it_checks_expensive_claims() {
             }
         };
         let mut found = diagnostic::Diagnostics::new();
-        let content = site::load_content(&deck, &mut on_progress, &mut found);
+        let content = generator::site::load_content(&deck, &mut on_progress, &mut found);
         assert_eq!((n_reports, content.n_postponed), (4, 1), "{search}");
     }
 }

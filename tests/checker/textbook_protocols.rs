@@ -8,6 +8,7 @@ use checker::random_walk;
 use checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
 use checker::timed;
 use diagnostic::{Diagnostics, report};
+use generator::site::content::Content;
 use protocol::ablation::{retain_claims, without_labelled_lines};
 use protocol::ast::Runs;
 use protocol::claim::ClaimKind;
@@ -20,7 +21,6 @@ use simulation::world::{Rules, World};
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 use support::deck::{HEADER, make_inputs, try_build};
-use synod::site::{self, content::Content};
 
 /// The name, the source and the maximum number of lines (without comments) of each protocol.
 const PROTOCOLS: [(&str, &str, usize); 7] = [
@@ -299,7 +299,8 @@ fn read_figure_8_deck(extra_click: &str, extra_keys: &str, states_max: u32) -> (
         .files
         .insert("protocols/raft.protocol".to_string(), raft);
     let mut diagnostics = Diagnostics::new();
-    let content = site::load_content(&deck, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
+    let content =
+        generator::site::load_content(&deck, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
     (
         content,
         anstream::adapter::strip_str(&report::render(&diagnostics)).to_string(),

@@ -7,6 +7,7 @@ use checker::finding::{Finding, Violation};
 use checker::random_walk;
 use checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
 use diagnostic::{Diagnostics, report};
+use generator::site::content::Content;
 use protocol::cluster::Cluster;
 use protocol::evaluate::ActionChoice;
 use protocol::program::{ClaimId, Program};
@@ -19,7 +20,6 @@ use simulation::world::{Rules, Step, World};
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 use support::deck::{HEADER, make_inputs, paxos_without_searches};
-use synod::site::{self, content::Content};
 
 const BOUNDS: ResourceLimits = ResourceLimits {
     states_max: 1_000_000,
@@ -745,7 +745,8 @@ fn read_and_search(protocol: &str, scenes: &str) -> (Content, String) {
         .files
         .insert("protocols/small.protocol".to_string(), text);
     let mut found = Diagnostics::new();
-    let content = site::load_content(&inputs, &mut |_| ControlFlow::Continue(()), &mut found);
+    let content =
+        generator::site::load_content(&inputs, &mut |_| ControlFlow::Continue(()), &mut found);
     (
         content,
         anstream::adapter::strip_str(&report::render(&found)).to_string(),
@@ -937,12 +938,14 @@ fn cached_runs_never_refer_to_a_removed_seed() {
         .files
         .insert("protocols/small.protocol".to_string(), text.into_bytes());
     let mut found = Diagnostics::new();
-    let searched = site::load_content(&deck, &mut |_| ControlFlow::Continue(()), &mut found);
+    let searched =
+        generator::site::load_content(&deck, &mut |_| ControlFlow::Continue(()), &mut found);
     deck.checks = searched.search_cache.write();
     deck.content
         .files
         .insert("scenes.toml".to_string(), scene("[1]").into_bytes());
-    let again = site::load_content(&deck, &mut |_| ControlFlow::Continue(()), &mut found);
+    let again =
+        generator::site::load_content(&deck, &mut |_| ControlFlow::Continue(()), &mut found);
     assert!(found.is_empty(), "{}", report::render(&found));
     let findings = &again.scenes[0].run.as_ref().expect("it plays").findings;
     assert_eq!(findings.endings.len(), 2);

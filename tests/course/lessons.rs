@@ -52,7 +52,8 @@ pub fn deck_folders() -> BTreeMap<String, PathBuf> {
 /// Reads a deck, which must not cause any diagnostics.
 pub fn read_clean_content(name: &str, inputs: &Inputs) -> Content {
     let mut diagnostics = Diagnostics::new();
-    let content = site::load_content(inputs, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
+    let content =
+        generator::site::load_content(inputs, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
     assert!(
         diagnostics.is_empty(),
         "{name}: {}",

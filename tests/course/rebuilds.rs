@@ -2,12 +2,13 @@
 
 use crate::course::lessons::deck_folders;
 use crate::pages::markup::read_deck;
+use generator::site::SceneCache;
 use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use std::ops::ControlFlow;
 use std::sync::Arc;
 use support::deck::build_or_panic;
-use synod::site::{self, Inputs, SceneCache};
+use synod::site::{self, Inputs};
 use verify::SearchMode;
 
 #[test]
@@ -31,7 +32,7 @@ fn compare_after_edits(name: &str, n_edits: usize) {
     let mut rebuild = |deck: &Inputs| {
         let on_progress = &mut |_: site::Progress<'_>| ControlFlow::Continue(());
         let deck = Arc::new(deck.clone());
-        site::rebuild(&deck, &mut cache, on_progress, &mut Vec::new())
+        generator::site::rebuild(&deck, &mut cache, on_progress, &mut Vec::new())
     };
     rebuild(&deck).expect("it has no errors");
 

@@ -2,11 +2,12 @@
 //! build. Otherwise the browser would load them twice, and show something wrong in between.
 
 use crate::pages::markup::bank_deck;
+use generator::site::SceneCache;
 use generator::site::preview::PreviewCache;
 use std::sync::Arc;
 use support::deck::build_or_panic;
 use support::suite::quick_or_full;
-use synod::site::{Inputs, SceneCache};
+use synod::site::Inputs;
 
 /// Replaces a text in a file of a deck.
 fn replace_in_file(deck: &mut Inputs, file: &str, old: &str, new: &str) {

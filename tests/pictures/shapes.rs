@@ -12,7 +12,6 @@ use std::ops::ControlFlow;
 use std::time::{Duration, Instant};
 use support::deck::{build_or_panic, page_html};
 use support::suite::quick_or_full;
-use synod::site;
 
 const ROLES: [&str; 5] = ["client", "coordinator", "x", "replica", "learner"];
 const LABELS: [&str; 6] = ["n", "vote", "highest promise so far", "log", "w", "balance"];
@@ -59,7 +58,7 @@ fn write_scene(roles: &[Role], messages: &[(usize, usize)], has_box: bool) -> St
 
 fn check_layout(scene: &str) -> Result<(), TestCaseError> {
     let (inputs, mut diagnostics) = (make_deck("", scene, ""), Vec::new());
-    let content = site::load_content(
+    let content = generator::site::load_content(
         &inputs,
         &mut |_| ControlFlow::Continue(()),
         &mut diagnostics,

@@ -159,7 +159,7 @@ fn measure_lesson() -> Counts {
 /// Reads and searches a deck, and returns the serialised search cache.
 fn search_and_serialize_cache(deck: &Inputs) -> String {
     let on_progress = &mut |_: site::Progress<'_>| ControlFlow::Continue(());
-    let content = site::load_content(deck, on_progress, &mut Diagnostics::new());
+    let content = generator::site::load_content(deck, on_progress, &mut Diagnostics::new());
     content.search_cache.write()
 }
 

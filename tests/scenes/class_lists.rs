@@ -15,7 +15,8 @@ use synod::site;
 fn grade_file(bytes: &[u8], columns: [&str; 2]) -> (String, String) {
     let mut found = Diagnostics::new();
     let on_progress = &mut |_: site::Progress<'_>| ControlFlow::Continue(());
-    let content = site::load_content(&make_deck(&[]), on_progress, &mut Diagnostics::new());
+    let content =
+        generator::site::load_content(&make_deck(&[]), on_progress, &mut Diagnostics::new());
     let request = GradeRequest {
         scene: "two-logs",
         scenes_path: "scenes.toml",

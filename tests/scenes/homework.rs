@@ -13,7 +13,7 @@ use std::path::Path;
 use support::command::{run_synod, stdout_and_stderr};
 use support::deck::{build_or_panic, make_inputs, page_html, try_build};
 use support::files::read_files_recursively;
-use synod::site::{self, Inputs};
+use synod::site::Inputs;
 use table::rows::Rows;
 use tempfile::TempDir;
 
@@ -36,7 +36,8 @@ pub fn make_deck(edits: &[(&str, &str)]) -> Inputs {
 
 fn grade_to_table(deck: &Inputs, scene: &str, table: &str) -> Rows {
     let mut found = Diagnostics::new();
-    let content = site::load_content(deck, &mut |_| ControlFlow::Continue(()), &mut found);
+    let content =
+        generator::site::load_content(deck, &mut |_| ControlFlow::Continue(()), &mut found);
     grade_content(&content, scene, table, found)
 }
 
@@ -525,7 +526,8 @@ fn the_sentence_of_a_goal_names_actors_by_formulas() {
 fn every_version_of_the_shipped_tasks_can_be_done() {
     for (lesson, expected) in [("raft", &[6, 6, 24][..]), ("paxos-without", &[6, 6])] {
         let (deck, mut found) = (read_deck(&lesson_folders()[lesson]), Diagnostics::new());
-        let content = site::load_content(&deck, &mut |_| ControlFlow::Continue(()), &mut found);
+        let content =
+            generator::site::load_content(&deck, &mut |_| ControlFlow::Continue(()), &mut found);
         let tasks = content.scenes.iter().filter_map(|it| it.play()?.homework());
         // A version for which the solution fails would be a copy of another.
         let counts = tasks.map(|task| {

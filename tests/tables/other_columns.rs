@@ -3,7 +3,6 @@
 use crate::tables::spreadsheets::deck_with_table;
 use deck::slides::Slide;
 use diagnostic::{Diagnostics, has_errors};
-use synod::site;
 
 fn parse_file(name: &str, table: &[u8], settings: &str) -> (Vec<Slide>, Diagnostics) {
     let mut inputs = deck_with_table(name, table);
@@ -16,7 +15,7 @@ fn parse_file(name: &str, table: &[u8], settings: &str) -> (Vec<Slide>, Diagnost
     files.insert("a heap.svg".into(), drawing.into());
 
     let mut diagnostics = Diagnostics::new();
-    let content = site::load_content(
+    let content = generator::site::load_content(
         &inputs,
         &mut |_| std::ops::ControlFlow::Continue(()),
         &mut diagnostics,
