@@ -11,8 +11,9 @@
 //!    row into a slide.
 //! 2. `verify` checks that nothing a reader can do in that scene breaks a claim of the protocol.
 //! 3. `scene` runs it, and `draw` makes its storyboard and from that the SVG.
-//! 4. [`page`] fills `templates/page.html` with the slide's texts, that SVG, the protocol and the
-//!    story as JSON, and those parts of the player that the scene needs. This is `15.html`.
+//! 4. `bake` simulates the clicks that readers can make, and turns those runs into a film.
+//! 5. [`page`] fills `templates/page.html` with the slide's texts, that SVG, the film as JSON, and
+//!    those parts of the replayer that the scene needs. This is `15.html`.
 //!
 //! The overview, the handout and the other pages are rendered from the same slides and storyboards.
 //!
