@@ -366,6 +366,29 @@ fn a_demo_ends_when_the_same_happens_again_and_again() {
     assert!(story.beats.len() < 15, "{} sentences", story.beats.len());
 }
 
+#[test]
+fn a_story_lets_the_shorter_timeout_expire() {
+    let protocol = "role node
+    first = 0
+    action slow after 5000
+        when first = 0
+        first = 1
+        say \"The slow one.\"
+    action fast after 100
+        when first = 0
+        first = 2
+        say \"The fast one.\"
+";
+    let scene = "[scene.one]\nprotocol = \"race\"\ncast = { node = 1 }\ndrive = \"auto\"\n\
+                 story = [{ say = \"One expires.\", until = \"node(1).first != 0\" }]\n";
+    let scenes = reference_runs::parse_scenes("en", &[("race", protocol.into())], scene.as_bytes());
+    let transcript = render_transcripts(&scenes);
+    assert!(
+        transcript.contains("fast") && !transcript.contains("slow"),
+        "{transcript}"
+    );
+}
+
 /// A reader may strike out a line, and then this message may never be sent.
 #[test]
 fn a_sentence_is_true_only_if_its_messages_arrive() {

@@ -269,8 +269,17 @@ impl<'a> Scheduler<'a> {
                 .iter()
                 .any(|flying| flying.from == actor || flying.to == actor);
 
-            for choice in world.rule_evaluator(rules, actor).enabled_actions()? {
-                let role = rules.role(actor);
+            // Of equally good runs the first wins, and a short timeout expires before a long one.
+            let role = rules.role(actor);
+            let mut choices = world.rule_evaluator(rules, actor).enabled_actions()?;
+            choices.sort_by_key(|choice| match role.rules[choice.rule].trigger {
+                Trigger::Action { after, .. } => {
+                    after.map(|[shortest, _]| shortest.to_millis(&rules.cluster.limits))
+                }
+                _ => None,
+            });
+
+            for choice in choices {
                 let trigger = &role.rules[choice.rule].trigger;
                 // A timeout is one exception, and acting while messages are in flight is another.
                 let cost = match trigger {
