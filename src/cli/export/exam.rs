@@ -64,10 +64,10 @@ pub fn print_exam(
     let mut diagnostics = Diagnostics::new();
     let pages = render_exam(&inputs, exam, &mut diagnostics);
     print_diagnostics(options, &diagnostics);
-    let [sheets, key] = pages.ok_or(Failure::Content)?;
+    let pages = pages.ok_or(Failure::Content)?;
 
     // Both are printed before either is written, so that a key never belongs to other sheets.
-    let documents = [print_page(&sheets, "")?.bytes, print_page(&key, "")?.bytes];
+    let documents = print_sheets_and_key(&pages)?;
     for (path, document) in paths.iter().zip(documents) {
         disk::write_atomically(path, &document)?;
         let summary = format!("{}, {} kB\n", path.shown(), document.len() / 1000);
@@ -75,4 +75,22 @@ pub fn print_exam(
     }
     let hint = format!("`--seed {}` gives these sheets again\n", exam.seed);
     print_unless_quiet(options, &hint)
+}
+
+/// Prints both documents of an exam. Fails if questions run over their page, because on both sides
+/// of the paper, one student's sheet would then begin on the back of another's.
+pub fn print_sheets_and_key([sheets, key]: &[String; 2]) -> Result<[Vec<u8>; 2], Failure> {
+    let printed = print_page(sheets, "")?.bytes;
+    // A page has two questions, and a sheet has an even number of pages.
+    let count_pages = |sheet: &str| 2 * sheet.matches("<article>").count().div_ceil(4);
+    let parts = sheets.split("<section class=\"questions\">").skip(1);
+    let n_planned: usize = parts.map(count_pages).sum();
+    let n_printed = memchr::memmem::find_iter(&printed, b"/Type /Page\n").count();
+    if n_planned > 0 && n_printed > n_planned {
+        return Err(Failure::Usage(format!(
+            "the sheets take {n_printed} pages instead of {n_planned}, because two questions do \
+             not fit on a page; shorten the longest text of an exercise"
+        )));
+    }
+    Ok([printed, print_page(key, "")?.bytes])
 }

@@ -24,6 +24,7 @@ in_engine! { chromium, CHROMIUM:
     mixed_content::every_public_word_is_exported_and_no_private_one,
     whole::long_and_wide_slides_are_whole_in_every_export,
     whole::title_of_a_section_stays_on_its_line,
+    whole::exam_that_runs_over_its_pages_is_refused,
     powerpoint::texts_stay_text,
     powerpoint::turned_png_is_exported_upright,
     powerpoint::text_below_an_image_is_not_behind_it,

@@ -3,8 +3,11 @@
 use crate::exports::mixed_content::read_pdf;
 use crate::exports::powerpoint::{create_project, first_number, read_parts, try_synod};
 use std::collections::BTreeSet;
+use std::fs;
+use support::browser::decks::repository_root;
 use support::browser::engine::Browser;
 use support::command::stdout_and_stderr;
+use support::files::copy_folder;
 use support::mixed_talk::text_of;
 use tempfile::TempDir;
 
@@ -38,6 +41,24 @@ pub async fn long_and_wide_slides_are_whole_in_every_export(_: &mut Browser) {
     for (name, slide) in &slides {
         assert_within_slide(name, slide);
     }
+}
+
+/// One page too many would put the next student's sheet on the back of this one.
+pub async fn exam_that_runs_over_its_pages_is_refused(_: &mut Browser) {
+    let project = create_project(&[]);
+    let content = project.path().join("content");
+    copy_folder(
+        &repository_root().join("tests/kept/exercises/content"),
+        &content,
+    );
+    assert!(try_synod(&project, "pdf a.pdf --exam 2").status.success());
+
+    let table = fs::read_to_string(content.join("slides.tsv")).expect("it is text");
+    let longer = table.replace("All clocks begin at 0.", &"A line.<br>".repeat(30));
+    fs::write(content.join("slides.tsv"), longer).expect("it can be written");
+    let (_, errors) = stdout_and_stderr(&try_synod(&project, "pdf b.pdf --exam 2"));
+    assert!(errors.contains("do not fit on a page"), "{errors}");
+    assert!(!project.path().join("b.pdf").exists());
 }
 
 pub async fn title_of_a_section_stays_on_its_line(_: &mut Browser) {

@@ -3,8 +3,7 @@
 use crate::cli::core::fs::named_images::list_shown_images;
 use crate::cli::core::fs::output::and_n_more_suffix;
 use crate::cli::core::images::{FILE_BYTES_MAX, describe_large_file};
-use crate::cli::export::exam::draw_seed;
-use crate::cli::export::pdf::print_page;
+use crate::cli::export::exam::{draw_seed, print_sheets_and_key};
 use crate::cli::export::screen::ScreenFormat;
 use crate::cli::failure::Failure;
 use diagnostic::Diagnostics;
@@ -97,11 +96,9 @@ fn export_exam(inputs: &Inputs, exam: Exam<'_>, warnings: &mut Vec<String>) -> E
     }));
     let pages = pages.ok_or_else(|| warnings.pop().expect("a failure has a reason"))?;
 
-    let mut files = archive::Files::new();
-    for (name, page) in ["sheets.pdf", "answers.pdf"].into_iter().zip(pages) {
-        let file = print_page(&page, "");
-        files.insert(name.to_string(), file.map_err(Failure::into_message)?.bytes);
-    }
+    let documents = print_sheets_and_key(&pages).map_err(Failure::into_message)?;
+    let names = ["sheets.pdf", "answers.pdf"].map(String::from);
+    let files = archive::Files::from_iter(names.into_iter().zip(documents));
     let bytes = archive::pack(&stem, &files).map_err(|error| error.to_string())?;
     Ok((format!("{stem}.zip"), bytes))
 }
