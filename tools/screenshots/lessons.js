@@ -20,6 +20,7 @@ const END = "#beat=99";
  *   play?: (page: Page) => Promise<void>][]}
  */
 const SLIDES = [
+  ["slide", "content", "22.html#beat=4", ""],
   ["values", "content", "23.html#beat=7", "Can two different requests both be elected?"],
   ["tokens", "content", "23.html#run=0/1a0.900a1/1600", "Can two different requests"],
   ["refusal", "content", "22.html#beat=6", ""],
