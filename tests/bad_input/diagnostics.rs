@@ -332,6 +332,7 @@ fn every_error_in_scenes_has_a_location_and_a_hint() {
 
 /// Covers errors in how a scene uses its protocol.
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn every_error_in_a_playable_scene_has_a_location_and_a_hint() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
     let paxos = paxos_without_searches();
@@ -588,6 +589,7 @@ fn every_error_in_settings_and_templates_has_a_location_and_a_hint() {
 const GOSSIP: &str = include_str!("../protocols/gossip.protocol");
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn hints_are_specific_to_the_deck() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
     let first = "{ say = \"One hears it.\", do = \"node 1\" }";

@@ -123,6 +123,7 @@ fn a_file_beyond_a_limit_is_refused_with_that_limit() {
 
 /// Markdown that could take quadratic time to parse.
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn no_caption_takes_long() {
     let pieces = [
         "- ",
@@ -217,6 +218,7 @@ fn advice_is_given_about_titles_of_any_length() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_cast_too_large_for_any_screen_is_still_drawn() {
     let names = ["a", "b", "c", "d", "e", "f", "g", "h"];
     let says = "word ".repeat(6);

@@ -124,6 +124,7 @@ const FILLERS: [&str; 32] = [
 ];
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn no_mutated_deck_panics_hangs_or_exhausts_memory() {
     let cases: u32 = requested_case_count().unwrap_or_else(|| quick_or_full(40, 120));
     let (mut built, mut refused, mut failed) = (0, 0, Vec::new());

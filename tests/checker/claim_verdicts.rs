@@ -58,6 +58,7 @@ impl Deck {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_verdict_says_how_far_its_claim_was_checked() {
     let sampled = "search 50 orders of 1 counter";
     let limited = format!("{sampled}\n{EVERY_ORDER}, states 3");

@@ -841,6 +841,7 @@ fn format_difference(case_number: u32, case: &GeneratedCase, difference: &str) -
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn reductions_keep_every_verdict_goal_and_outcome_of_generated_protocols() {
     let mut tally = Tally::new();
     let cases = case_numbers();
@@ -869,6 +870,7 @@ fn reductions_keep_every_verdict_goal_and_outcome_of_generated_protocols() {
 /// When readers decide which message arrives next, the search finds a violation after the same
 /// number of moves as the explorer.
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn nobody_needs_fewer_moves_than_the_search() {
     let (mut broken, mut whole) = (0, 0);
     for nth in 0..quick_or_full(300, 3_000) {
@@ -939,6 +941,7 @@ fn nobody_needs_fewer_moves_than_the_search() {
 /// With a bound on clicks or on messages per channel, all searches agree with the explorer, which
 /// enforces the bounds independently.
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn bounds_of_runs_keep_every_verdict_goal_and_outcome() {
     let (mut tally, mut n_made_finite) = (Tally::new(), 0);
     for nth in 0..quick_or_full(200, 3_000) {
@@ -990,6 +993,7 @@ fn bounds_of_runs_keep_every_verdict_goal_and_outcome() {
 
 /// The heuristic that detects unbounded state spaces never fires for a finite one.
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_finite_protocol_is_never_reported_as_unbounded() {
     let (mut finite, mut endless) = (0, 0);
     for nth in 0..quick_or_full(80, 3_000) {
@@ -1187,6 +1191,7 @@ fn reductions_keep_every_verdict_goal_and_outcome_of_the_deck() {
 /// Tests `possible` with the goals and invariants of generated protocols. Each must stay reachable
 /// from the states in which the next one holds, and the last from every state.
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn possible_claims_fail_exactly_when_the_explorer_gets_stuck() {
     // The bits of the index are: 1 for stuck, 2 for confirmed by the explorer, 4 for lossless.
     let mut tally = [0; 8];

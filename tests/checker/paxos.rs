@@ -235,6 +235,7 @@ fn outcomes_with_dead_acceptors(
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_majority_is_of_the_configured_acceptors_be_they_odd_or_even() {
     let program = shipped_protocol("paxos");
     for (acceptors, minority) in [(2, 0), (3, 1), (4, 1), (5, 2), (7, 3)] {

@@ -210,6 +210,7 @@ fn read_published_deck(name: &str) -> Inputs {
 /// The build searches each protocol and each scene. It would report a scene that does not find its
 /// run, and a protocol that violates one of its claims.
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn published_decks_are_short_and_show_why_each_rule_is_needed() {
     for (name, lines_max) in sample(4, DECKS) {
         let deck = read_published_deck(name);
@@ -275,6 +276,7 @@ fn parse_with_search(text: &str, search: &str) -> Program {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn published_protocols_are_short_and_hold() {
     for (name, text, lines_max) in PROTOCOLS {
         assert!(
@@ -287,6 +289,7 @@ fn published_protocols_are_short_and_hold() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn every_labelled_line_of_a_published_protocol_is_needed() {
     let labels = PROTOCOLS.iter().flat_map(|(name, text, _)| {
         parse_protocol(text)

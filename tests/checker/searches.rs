@@ -80,6 +80,7 @@ invariant few
 ";
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_scene_may_open_with_any_number_of_messages_that_wait() {
     let clicks: Vec<String> = (1..=9).map(|nth| format!("\"starter {nth}\"")).collect();
     let scene = format!(
@@ -449,6 +450,7 @@ fn random_walks_stay_within_the_memory_limit() {
 
 /// The scene is that of `a_scene_may_open_with_any_number_of_messages_that_wait`.
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn watch_reports_the_verdict_on_a_scene_with_many_queued_messages() {
     let clicks: Vec<String> = (1..=9).map(|nth| format!("\"starter {nth}\"")).collect();
     let scenes = format!(
@@ -1273,6 +1275,7 @@ search 200 runs of 1 owner, 1 server, 1 watcher
 ";
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn on_a_clock_partitions_cut_actors_off_for_a_while() {
     let scene = "cast = { owner = 1, server = 1, watcher = 1 }\ndrive = \"auto\"\n";
     assert_builds(HEARTBEATS, scene);

@@ -896,6 +896,7 @@ fn a_scene_that_lacks_a_line_lists_how_runs_end() {
 
 /// Every labelled line is needed, and a search finds a run that shows it.
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_scene_finds_what_goes_wrong_without_a_line() {
     let faults = "faults = [\"kill\", \"restart\", \"drop\"]\nfind = \"elections_agree\"\n";
     for line in [

@@ -22,6 +22,7 @@ fn numbered_table() -> String {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn rows_of_an_adopted_table_can_be_inserted_deleted_and_renumbered() {
     let project = TempDir::new().expect("a folder can be made");
     let folder = project.path();
@@ -72,6 +73,7 @@ fn a_lesson_whose_rows_name_their_scenes_gives_them_by_number() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_workbook_stays_a_workbook() {
     let project = TempDir::new().expect("a folder can be made");
     let folder = project.path();

@@ -552,6 +552,7 @@ const BROWSER_QUIRKS: [(&str, &str); 5] = [
 
 #[cfg(unix)]
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn pdf_export_copes_with_the_quirks_of_each_browser() {
     use std::os::unix::fs::PermissionsExt;
 

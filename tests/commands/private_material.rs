@@ -359,6 +359,7 @@ fn an_interrupted_export_leaves_no_folder() {
 
 #[cfg(unix)]
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn an_exam_without_a_seed_gets_a_new_one_that_only_its_key_has() {
     use std::os::unix::fs::PermissionsExt;
 

@@ -12,6 +12,7 @@ use synod::site::{self, Inputs};
 use verify::SearchMode;
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_rebuild_equals_a_fresh_build_after_random_edits() {
     compare_after_edits("one-seat", 4);
 }

@@ -181,6 +181,7 @@ fn a_run_that_only_a_limit_ends_says_so() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn acceptors_that_have_not_voted_break_no_claim_about_votes() {
     let mut deck = bank_deck();
     deck.content.files.insert(

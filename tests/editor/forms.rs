@@ -25,6 +25,8 @@ says.bank = 'No!'
 ring = { size = 12, at = "place" }
 chart = { total = "bank(1).paid", target = "9" }
 never = "Nobody can."
+endless = true
+meanwhile = ["all_quiet"]
 show = "paid"
 numbered = ["paid"]
 hide = ["shop"]

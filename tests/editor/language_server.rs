@@ -638,6 +638,7 @@ search every order of 3 servers
 ";
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_search_marks_the_claim_that_breaks_with_the_run_that_breaks_it() {
     let mut editor = Editor::start(BANK);
     editor.open_text("protocols/election.protocol", ELECTION);

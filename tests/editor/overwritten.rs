@@ -64,6 +64,7 @@ fn type_text(workspace: &mut Workspace, text: &str) {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn edits_are_put_back_beside_all_newer_words() {
     let typed = json!({ "type": "b and mine" });
     // The edit, the rows that replace "Two,b/Three,c", the offer, and the same rows afterwards.
@@ -366,6 +367,7 @@ fn list_words(text: &str) -> BTreeSet<String> {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn every_typed_word_is_in_the_file_or_on_offer() {
     for seed in 0..quick_or_full(30, 1_000) {
         let mut author = CarelessAuthor {

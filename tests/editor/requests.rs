@@ -707,6 +707,7 @@ fn random_edit(workspace: &mut Workspace, chance: &mut SeededRng) -> Value {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn undoing_any_edits_restores_every_byte_and_redoing_restores_the_edits() {
     let mut saved_kinds = BTreeSet::new();
     for seed in 1..=quick_or_full(12, 200) as u32 {
@@ -928,6 +929,7 @@ fn a_claim_about_any_actors_names_them() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn no_request_changes_line_endings_or_a_byte_order_mark() {
     let windows = |(name, text): (&'static str, &str)| {
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
@@ -989,6 +991,7 @@ fn sample_edit_requests() -> Vec<Value> {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn no_edit_drops_the_settings_of_a_picture() {
     let keys = "picture = \"cards\"\nshow = [\"state\"]\nfill = { server = \"none\" }\n";
     let scenes = format!("{}{keys}", sample_files()[2].1);
@@ -1049,6 +1052,7 @@ fn a_list_is_edited_as_lines_and_stays_a_list() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn an_image_that_a_build_could_not_read_is_refused() {
     let watched = WatchProcess::from_files(&sample_files());
     let before = watched.read_files();

@@ -1444,6 +1444,7 @@ fn a_slide_with_too_much_text_is_refused() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_deck_that_includes_too_much_text_is_refused() {
     let text = format!("## A\n\n{}", "{{< include b.qmd >}}\n\n".repeat(9));
     let read = |path: &str| (path == "b.qmd").then(|| b"word\n".repeat(200_000));

@@ -524,6 +524,7 @@ fn a_covered_image_is_removed() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_page_with_too_many_shapes_is_refused() {
     let (desk, page) = (Desk::new(), "0 0 9 9 re f ".repeat(400_001));
     fs::write(desk.path("a.pdf"), draw_pdf(&[&page], "")).expect("it can be written");

@@ -18,6 +18,7 @@ fn replace_in_file(deck: &mut Inputs, file: &str, old: &str, new: &str) {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn previews_equal_the_full_build_after_every_change() {
     let mut deck = bank_deck();
     let translation = "text\ttranslation\nclient\tKunde\n".into();

@@ -71,6 +71,7 @@ fn one_line_around_the_cards_stands_for_the_wires_that_skip_a_lane() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn arrowheads_at_one_card_are_apart_and_their_label_covers_no_other() {
     for viewport in [WIDE, TALL] {
         let (occupied, layout) = place(ANSWERS, viewport);
@@ -94,6 +95,7 @@ fn arrowheads_at_one_card_are_apart_and_their_label_covers_no_other() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn brackets_that_share_an_actor_do_not_meet() {
     let keys = r#"do = "chair 1", until = "rest", arrows = [], callouts = { "voter 1, voter 2" = "old", "voter 2, voter 3" = "new" }"#;
     for viewport in [WIDE, TALL] {
@@ -115,6 +117,7 @@ fn brackets_that_share_an_actor_do_not_meet() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_callout_does_not_lie_between_two_cards() {
     for number in 1..=3 {
         let keys = format!(r#"{ANSWERS}, callouts = {{ "chair {number}: votes" = "✓ won" }}"#);
@@ -128,6 +131,7 @@ fn a_callout_does_not_lie_between_two_cards() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_verdict_stands_at_the_bracket_of_those_who_disagree() {
     let keys = r#"do = "clerk 1", until = "rest", arrows = []"#;
     for viewport in [WIDE, TALL] {

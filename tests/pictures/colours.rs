@@ -198,6 +198,7 @@ fn the_register_that_a_claim_compares_fills_the_actor_or_else_the_first_with_a_w
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn equal_numbers_look_equal_but_counters_never_fill() {
     let protocol = |step: &str| {
         format!(
@@ -718,6 +719,7 @@ fn label_fills_at_end(site: &Site) -> Vec<String> {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_higher_counter_is_darker_if_nothing_else_has_a_colour_or_if_fill_names_it() {
     for (register, statement) in [
         ("clock = 0 \"clock\"", "clock = clock + 1"),

@@ -78,6 +78,7 @@ fn an_actor_can_have_several_places() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn nine_actors_with_all_their_values_fit_at_one_place() {
     for size in [2, 64] {
         let keys = format!("ring = {{ size = {size}, at = \"same\" }}");

@@ -109,6 +109,7 @@ fn list_faults(picture: &Picture, layout: &Layout) -> Vec<String> {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn arrows_join_their_actors_and_pass_through_nobody_else() {
     let mut failures = Vec::new();
     for seed in 0..quick_or_full(80, 400) {

@@ -94,6 +94,7 @@ fn check_layout(scene: &str) -> Result<(), TestCaseError> {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn shapes_of_any_cast_stay_apart_and_inside_the_picture() {
     let role = (
         1..=9u8,

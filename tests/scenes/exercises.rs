@@ -264,6 +264,7 @@ fn render_sheets(inputs: &Inputs, n_sheets: usize, seed: u32) -> Result<[String;
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn exam_sheets_differ_and_only_their_key_has_answers() {
     let inputs = read_exercises();
     let count = quick_or_full(5, 20);

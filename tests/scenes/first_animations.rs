@@ -152,18 +152,16 @@ fn a_self_closing_break_stays_in_its_label_whatever_else_the_row_has() {
 }
 
 #[test]
-fn a_diagram_that_cannot_be_drawn_stays_code_with_a_warning_at_its_line() {
-    for (diagram, position) in [
-        ("flowchart LR\nA-->B", "tsv:3:1"),
-        ("sequenceDiagram\nA ? B", "tsv:4:1"),
-    ] {
-        let (page, messages) = build(&format!("\"```mermaid\n{diagram}\n```\""), "", &[]);
-        assert!(
-            messages.starts_with("warning") && messages.contains(position),
-            "{messages}"
-        );
-        assert!(page.contains("<pre") && !page.contains("class=\"mermaid"));
-    }
+fn a_flowchart_stays_code_and_a_mistyped_diagram_is_refused() {
+    let build = |diagram: &str| build(&format!("\"```mermaid\n{diagram}\n```\""), "", &[]);
+    let (page, messages) = build("flowchart LR\nA-->B");
+    let has_warning = messages.starts_with("warning") && messages.contains("tsv:3:1");
+    assert!(has_warning, "{messages}");
+    assert!(page.contains("<pre") && !page.contains("class=\"mermaid"));
+
+    let (_, messages) = build("sequenceDiagram\nA ? B");
+    let has_error = messages.starts_with("error") && messages.contains("tsv:4:1");
+    assert!(has_error, "{messages}");
 }
 
 #[test]

@@ -279,6 +279,7 @@ const MARKUP: &str = "'\"></style></script></title><img src=stranger onerror=str
 
 /// The bank deck has nearly every kind of slide.
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn styles_words_and_drawings_are_used_but_add_no_markup() {
     let root = Path::new(env!("SYNOD_ROOT"));
     let read = |name: &str| fs::read_to_string(root.join(name)).expect("it is in the project");

@@ -56,6 +56,7 @@ impl Build {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn every_public_word_arrives_and_no_private_one() {
     let n_talks = NAMINGS.len() * quick_or_full(1, 10);
     let mut losses = Vec::new();
@@ -78,6 +79,7 @@ fn an_unsupported_form_arrives_or_is_reported_at_its_place() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn hidden_text_is_left_out_or_refused() {
     for (seed, naming) in (0..).zip(NAMINGS) {
         for form in HIDDEN {

@@ -59,6 +59,7 @@ fn has_picture(site: &Site, page: &str) -> bool {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn deleted_rows_get_one_warning_and_links_to_them_become_text() {
     let (site, messages) = build_edited_paxos(|rows| {
         rows.retain(|row| !["7\t", "15\t", "23\t"].iter().any(|it| row.starts_with(it)));
@@ -76,6 +77,7 @@ fn deleted_rows_get_one_warning_and_links_to_them_become_text() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_moved_row_gets_a_remedy_that_works() {
     let pages = |site: &Site| [11, 12].map(|it| site.slides[it].page.clone());
     let (site, messages) = build_edited_paxos(|rows| {
@@ -96,6 +98,7 @@ fn a_moved_row_gets_a_remedy_that_works() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn the_pictures_of_our_table_follow_their_texts_when_rows_are_renumbered() {
     let (site, messages) = build_edited_paxos(|rows| {
         rows.insert(12, "\tA break\tCoffee".into());
@@ -111,6 +114,7 @@ fn the_pictures_of_our_table_follow_their_texts_when_rows_are_renumbered() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_title_typed_into_the_cover_row_is_the_title_of_the_deck() {
     let (site, messages) = build_edited_paxos(|rows| rows[1].insert_str(2, "Agreeing"));
     assert_eq!((&*site.title, &*messages), ("Agreeing", ""));
@@ -118,6 +122,7 @@ fn a_title_typed_into_the_cover_row_is_the_title_of_the_deck() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn a_moved_cover_still_plays() {
     let (site, _) = build_edited_paxos(|rows| rows.insert(1, "\tWelcome\tSit down".into()));
     assert!(page_html(&site, "0.html").contains("data-actor=\"client 1\""));
@@ -147,6 +152,7 @@ fn a_table_on_another_topic_gets_none_of_our_pictures() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn without_stories_each_row_is_one_slide() {
     // Raft has runs that a search has found, clocks have sequence diagrams, and both have
     // exercises.
@@ -171,6 +177,7 @@ fn without_stories_each_row_is_one_slide() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
 fn without_stories_a_guided_scene_keeps_only_the_clicks_of_its_story() {
     let build = |bakes: bool| {
         let mut deck = bank_deck();
