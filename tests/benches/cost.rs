@@ -1,4 +1,5 @@
-//! Measures what photos, rebuilds and GIF files cost, each in relation to what they start from.
+//! Measures what photos, rebuilds, exports and GIF files cost, each in relation to what they start
+//! from. `SYNOD_BINARY=PATH` measures another program, except in the rows of the library.
 //!
 //! `cargo bench --bench cost` prints a table. It needs GNU `time` and Chromium. Times are the
 //! medians of several runs: processor time for a command, and the time on the clock from a save
@@ -45,6 +46,16 @@ fn main() {
         "a new sentence, over a build (s)",
         rebuild,
         build.clock_seconds,
+    );
+
+    let lesson = TempDir::new().expect("a folder can be made");
+    let content = Path::new(env!("SYNOD_ROOT")).join("tests/kept/exercises/content");
+    copy_folder(&content, &lesson.path().join("content"));
+    measure_interfaces("a small lesson", lesson, "Who can win");
+    measure_interfaces(
+        "300 slides of mixed text",
+        create_mixed_deck(300),
+        "Topic 1",
     );
 
     println!("pictures");
@@ -100,6 +111,56 @@ fn measure_photos(kind: &str, n_photos: usize, photo: &[u8]) {
     );
 }
 
+/// Prints the time on the clock of each job through each interface. `title` is one of the deck's.
+fn measure_interfaces(name: &str, deck: TempDir, title: &str) {
+    println!("{name}, over a build (s)");
+    let command = |arguments| measure_command(deck.path(), arguments).clock_seconds;
+    let build = command(&["build"]);
+    print_row("synod zip", command(&["zip", "a.zip"]), build);
+    print_row("synod pptx", command(&["pptx", "a.pptx"]), build);
+    print_row(
+        "synod pdf",
+        command(&["pdf", "a.pdf", "--print", "4"]),
+        build,
+    );
+
+    let mut inputs = Inputs::default();
+    read_files_recursively(&deck.path().join("content"), "", &mut inputs.content.files);
+    inputs.checks = fs::read_to_string(deck.path().join("content/.checks")).unwrap_or_default();
+    let library = median(|| time(|| build_or_panic(&inputs).all_bytes().for_each(drop)));
+    print_row("the library", library, build);
+
+    let copy = TempDir::new().expect("a folder can be made");
+    copy_folder(&deck.path().join("content"), &copy.path().join("content"));
+    let rebuild = measure_rebuild(copy, "slides.tsv", title);
+    print_row("a new title", rebuild, build);
+    let watched = WatchProcess::start(deck, &[]);
+    for format in ["zip", "pptx"] {
+        let export = median(|| time(|| watched.post_with_token(".export", format)));
+        print_row(&format!("the editor's {format}"), export, build);
+    }
+}
+
+/// Returns a deck with lists, tables, code and formulas, in which no two slides are the same.
+fn create_mixed_deck(n_slides: usize) -> TempDir {
+    let row = |n: usize| {
+        let text = match n % 4 {
+            0 => format!("- Node {n} asks<br>- **Two** of {n} answer<br>- The rest is late"),
+            1 => format!(
+                "| term | leader |<br>|-|-|<br>| {n} | S1 |<br>| {} | S2 |",
+                n + 1
+            ),
+            2 => format!("```go<br>if term < {n} {{<br>  return nil<br>}}<br>```"),
+            _ => format!("A quorum has $\\lfloor {n}/2 \\rfloor + 1$ members."),
+        };
+        format!("Topic {n}\t{text}\n")
+    };
+    let table = "title\tsubtitle\n".to_string() + &String::from_iter((0..n_slides).map(row));
+    let deck = create_photo_deck([]);
+    fs::write(deck.path().join("content/slides.tsv"), table).expect("it can be written");
+    deck
+}
+
 fn create_story_deck(n_sentences: usize) -> TempDir {
     let step = |number: usize| {
         let message = ["a > b", "b > a"][number % 2];
@@ -150,7 +211,7 @@ fn measure_command(folder: &Path, arguments: &[&str]) -> Usage {
     runs[N_RUNS / 2]
 }
 
-fn time(task: impl FnOnce()) -> f64 {
+fn time<T>(task: impl FnOnce() -> T) -> f64 {
     let started = Instant::now();
     task();
     started.elapsed().as_secs_f64()
