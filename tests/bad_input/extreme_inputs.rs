@@ -5,7 +5,6 @@ use crate::tables::slides;
 use diagnostic::{Diagnostics, Source};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
-use protocol;
 use support::deck::{HEADER, build_or_panic, make_inputs, page_html, try_build};
 use support::suite::{quick_or_full, sample};
 use table::tsv::{CELL_BYTES_MAX, ROWS_MAX};

@@ -13,7 +13,6 @@ use checker::breadth_first;
 use checker::finding::Finding;
 use checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
 use diagnostic::{Diagnostics, Source};
-use protocol;
 use protocol::ast::Runs;
 use protocol::cluster::Cluster;
 use protocol::program::{Program, Search};
@@ -24,7 +23,6 @@ use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Instant;
-use tla;
 
 /// The model that all three search.
 const MODEL: Cast = Cast {

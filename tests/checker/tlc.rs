@@ -27,7 +27,6 @@ use support::command::{run_synod, stdout_and_stderr};
 use support::files::bank_content;
 use support::reference_runs::{CHOICES, GENERALS, INITIAL_VALUES, RANKS, TOKENS};
 use tempfile::TempDir;
-use tla;
 
 /// A search of a protocol: the number of actors of each role, the limits, and the faults.
 #[derive(Clone, Copy, Debug)]

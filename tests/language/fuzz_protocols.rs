@@ -8,7 +8,6 @@ use checker::breadth_first;
 use checker::random_walk;
 use checker::spec::{Faults, ResourceLimits, SearchBounds, SearchSpec};
 use diagnostic::{Diagnostics, Source};
-use protocol;
 use protocol::cluster::Cluster;
 use protocol::program::Program;
 use simulation::fault::Fault;

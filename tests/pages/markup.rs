@@ -13,7 +13,6 @@ use support::deck::{
 };
 use support::files::{bank_content, read_files_recursively};
 use synod::site::{BuildOptions, Folder, Inputs, Site};
-use tla;
 use verify::SearchMode;
 
 const ROOT: &str = env!("SYNOD_ROOT");

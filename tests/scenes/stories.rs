@@ -8,7 +8,6 @@ use scene::Scene;
 use scene::play::Play;
 use simulation::timeline::{RunConfig, Until, play_run};
 use std::collections::BTreeMap;
-use story;
 use support::reference_runs::{self, built_in_words, read_bank_file, read_repository_file};
 use verify::authoring::transcript;
 

@@ -10,7 +10,6 @@ use generator::page::player::wire::json::to_non_empty_fields;
 use generator::page::player::wire::scene::{SceneMode, WireScene};
 use generator::page::player::wire::story::WireClick;
 use generator::page::templates::built_in;
-use protocol;
 use protocol::evaluate::{ActionChoice, RuntimeError};
 use protocol::format;
 use protocol::program::RoleName;

@@ -77,9 +77,9 @@ fn accept_sibling_page_url(url: &str) -> Option<Cow<'_, str>> {
     .then_some(Cow::Borrowed(url))
 }
 
-/// Returns whether sanitizing would change nothing: `html` has only line breaks, emphasis and code,
-/// all properly nested. Most texts are that simple, and parsing them as a browser does would take
-/// longer than all their other processing.
+/// Returns whether sanitizing would change nothing: `html` has only line breaks, emphasis, roles
+/// and code, all properly nested. Most texts are that simple, and parsing them as a browser does
+/// would take longer than all their other processing.
 fn can_skip_sanitizing(html: &str) -> bool {
     // The sanitizer may serialize these differently.
     if html.contains(['&', '\u{a0}', '\r']) {
@@ -91,8 +91,12 @@ fn can_skip_sanitizing(html: &str) -> bool {
         let Some((tag, _)) = part.split_once('>') else {
             return false;
         };
+        let class = tag
+            .strip_prefix("span class=\"")
+            .and_then(|it| it.strip_suffix('"'));
         match tag {
             "br" => {}
+            _ if class.is_some_and(|it| ROLES.contains(&it)) => open.push("span"),
             "em" | "strong" | "code" => open.push(tag),
             // Any other tag must close the innermost element.
             _ => {
@@ -113,8 +117,20 @@ mod tests {
     use super::{ALLOW_LIST, can_skip_sanitizing, sanitize_from};
 
     /// Fragments from which the test builds both valid and invalid HTML.
-    const PARTS: [&str; 12] = [
-        "a", "\n", "&amp;", "<p>", "</p>", "<em>", "</em>", "<code>", "</code>", "<br>", "</br>",
+    const PARTS: [&str; 14] = [
+        "<span class=\"client\">",
+        "</span>",
+        "a",
+        "\n",
+        "&amp;",
+        "<p>",
+        "</p>",
+        "<em>",
+        "</em>",
+        "<code>",
+        "</code>",
+        "<br>",
+        "</br>",
         "<strong>",
     ];
 
@@ -138,7 +154,13 @@ mod tests {
 
         let html = "\"One\"<br>\n<em>two <strong><code>three</code></strong></em>";
         assert!(can_skip_sanitizing(html) && is_unchanged(html));
-        for html in ["<em class=a>a</em>", "a\u{a0}b", "<b>a</b>", "a <"] {
+        for html in [
+            "<em class=a>a</em>",
+            "<span class=\"a\">a</span>",
+            "a\u{a0}b",
+            "<b>a</b>",
+            "a <",
+        ] {
             assert!(!can_skip_sanitizing(html), "{html}");
         }
     }

@@ -57,7 +57,7 @@ impl CssReader {
                 None => found.extend(split_declaration(prelude)),
                 Some(_) if depth == NESTING_MAX => found.push((prelude.to_string(), "{…}")),
                 Some(block) if styles_elements(prelude) => {
-                    self.read_block(block, depth + 1, blocks)
+                    self.read_block(block, depth + 1, blocks);
                 }
                 Some(_) => {}
             }

@@ -83,11 +83,22 @@ const ROW_LINES_MAX: i32 = 3;
 const SATURATED_COUNT: i32 = i32::MAX / 10_000;
 /// HTML with fewer bytes is assumed to fit. Most captions are that short, so few are measured.
 const ALWAYS_FITS_BYTES: usize = 500;
+/// The same for one paragraph of words that has the slide to itself.
+const PARAGRAPH_FITS_BYTES: usize = 1_000;
 
 /// Whether a text fits below the headline without scrolling, alone or beside images.
 pub(crate) fn fits_below_headline(text: &Caption, has_images: bool) -> bool {
     // Even a short code block can be too wide.
     if text.html.len() < ALWAYS_FITS_BYTES && !text.tree.has(|kind| matches!(kind, Kind::Code(_))) {
+        return true;
+    }
+
+    let is_more_than_words = |kind: &Kind| {
+        use Kind::{Link, Paragraph, Role, Styled, Text};
+        !matches!(kind, Paragraph | Text(_) | Styled(_) | Role(_) | Link(_))
+    };
+    let is_one_paragraph = text.tree.0.len() == 1 && !text.tree.has(is_more_than_words);
+    if is_one_paragraph && !has_images && text.text.len() < PARAGRAPH_FITS_BYTES {
         return true;
     }
 

@@ -21,10 +21,10 @@ pub(super) fn find_size_error(
     scenes: &SceneNames<'_>,
     files: &Files,
 ) -> Option<Diagnostic> {
-    // Each use of an image begins with one of these signs. Most decks need no closer look.
-    let n_uses_max = table.table.source.text.matches(['!', '<']).count() as u64;
     let images = files.iter().filter(|(path, _)| has_image_extension(path));
     let largest = images.map(|(_, entry)| deferred::file_size(entry)).max()?;
+    // Each use of an image begins with one of these signs. Most decks need no closer look.
+    let n_uses_max = table.table.source.text.matches(['!', '<']).count() as u64;
     if n_uses_max * largest <= COPIED_BYTES_MAX {
         return None;
     }
