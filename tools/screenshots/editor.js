@@ -36,7 +36,8 @@ export class Editor {
 
   /** Clicks the shape of an actor, or one of its values. @param {string} actor such as `F1` */
   async clickActor(actor, text = actor) {
-    const figure = this.slide.getByLabel(new RegExp(`^${actor} \\(`));
+    const figure = this.slide.locator("[data-actor]")
+      .filter({ has: this.slide.getByText(actor, { exact: true }) });
     // The shape is on top of its letters, which Playwright would take for an obstacle.
     await figure.getByText(text, { exact: true }).click({ force: true });
   }

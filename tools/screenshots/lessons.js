@@ -23,8 +23,8 @@ const SLIDES = [
   ["slide", "content", "22.html#beat=4", ""],
   ["values", "content", "23.html#beat=7", "Can two different requests both be elected?"],
   ["tokens", "content", "23.html#run=0/1a0.900a1/1600", "Can two different requests"],
-  ["refusal", "content", "22.html#beat=6", ""],
-  ["callout", "content", "6.html#beat=2", "Can one server keep"],
+  ["refusal", "content", "12.html#beat=6", ""],
+  ["callout", "content", "7.html#beat=1", ""],
   ["circle", "lessons/raft", "14.html#run=0/1k0/9000", "Play with Five Servers"],
   ["grid", "lessons/raft", `9.html${END}`, "A longer log can still lack"],
   ["ring", "lessons/who-keeps-what", `2.html${END}`, "On a ring"],
@@ -105,7 +105,7 @@ export async function captureTalk(sandbox, camera) {
   const [presenter] = await Promise.all([context.waitForEvent("page"), slide.keyboard.press("s")]);
   await presenter.setViewportSize({ width: 1280, height: 720 });
   await presenter.getByRole("button", { name: "Pointer" }).waitFor();
-  await presenter.getByText("But replica 3 gets").first().waitFor();
+  await presenter.getByText("has reached replica 3 first").first().waitFor();
   await camera.save(presenter, "presenter");
   await context.close();
 
@@ -113,7 +113,7 @@ export async function captureTalk(sandbox, camera) {
   await camera.save(handout, "handout");
   await handout.context().close();
 
-  const explore = await camera.open(`${deck}/22.html#beat=6`, 1280, 720, 0.8);
+  const explore = await camera.open(`${deck}/12.html#beat=6`, 1280, 720, 0.8);
   await explore.keyboard.press("c");
   await camera.save(explore, "explore");
   await explore.context().close();

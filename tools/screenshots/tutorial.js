@@ -166,7 +166,7 @@ async function present(editor, save) {
 /** @type {Step} */
 async function exportLesson(editor, save) {
   await editor.button("Export ▾").click();
-  for (const name of [/^Website/, /^PowerPoint/, /^PDF/]) await editor.menuItem(name).waitFor();
+  for (const name of [/^Website/, /^PowerPoint One/, /^PDF/]) await editor.menuItem(name).waitFor();
   await save("export");
   const [download] = await Promise.all([
     editor.page.waitForEvent("download"),
