@@ -1,5 +1,5 @@
-//! Reads the inputs of a deck from the disk. [`generator::site::read::deck_files`] decides which files
-//! belong to it.
+//! Reads the inputs of a deck from the disk. [`generator::site::read::deck_files`] decides which
+//! files belong to it.
 //!
 //! A deck is either a folder of its own, or a table that the user has named. A named table may lie
 //! among unrelated files, so less is read from its folder.

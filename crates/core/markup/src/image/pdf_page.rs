@@ -1,8 +1,8 @@
 //! Reads the title, the text and the links of a page that was imported from a PDF.
 //!
-//! The page is an SVG that ends with an invisible group, which `crates/import/pdf` describes. Browsers
-//! show it as an image, in which nothing can be found or clicked, so a slide repeats the group
-//! above it.
+//! The page is an SVG that ends with an invisible group, which `crates/import/pdf` describes.
+//! Browsers show it as an image, in which nothing can be found or clicked, so a slide repeats the
+//! group above it.
 
 use crate::code::highlight::escape_html;
 use crate::links;

@@ -5,9 +5,9 @@
 //! would suggest instead of an unknown word ([`complete`]), and a new name belongs wherever a build
 //! misses the old one ([`rename`]).
 //!
-//! Positions are byte offsets, and nothing here knows the Language Server Protocol: `cli::edit::lsp`
-//! converts the results for editors, and [`code`] for the editor in a page. That keeps the
-//! protocol's many types out of the studio's WebAssembly.
+//! Positions are byte offsets, and nothing here knows the Language Server Protocol:
+//! `cli::edit::lsp` converts the results for editors, and [`code`] for the editor in a page. That
+//! keeps the protocol's many types out of the studio's WebAssembly.
 
 pub mod code;
 pub mod complete;
