@@ -3,8 +3,8 @@
  *
  * `WireScene` is what a page contains; the types from api.js are generated from the Rust that
  * writes it, and simulation/decode.js turns it into `SceneData`. The types up to `Program` are
- * those of crates/core/protocol/src/program.rs, with the same names, as far as the player uses them. All
- * values of other types are created by the player and are never stored.
+ * those of crates/core/protocol/src/program.rs, with the same names, as far as the player uses
+ * them. All values of other types are created by the player and are never stored.
  *
  * @typedef {any} Expr `"Me"`, or an object with the kind of the expression as its only key
  * @typedef {any} Constant `"None"`, or an object with the type of the value as its only key

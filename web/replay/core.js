@@ -2,8 +2,8 @@
  * The replayer: the script of a baked slide. The parts that a page needs come after it.
  *
  * The build has computed every run that readers can cause on such a slide, and the page has them as
- * a *film*; see crates/core/bake. So this knows no protocol, and composes no sentence. When the reader
- * clicks a client:
+ * a *film*; see crates/core/bake. So this knows no protocol, and composes no sentence. When the
+ * reader clicks a client:
  *
  * 1. input.js calls `run.click(0)`.
  * 2. run.js looks up the baked run that continues with this click, and starts playing it.

@@ -1,7 +1,7 @@
 /**
- * Turns the JSON of a baked page into runs that can be played. crates/core/bake/src/film.rs explains the
- * format. The page has what runs share only once, so this resolves the indices, and gives each run
- * the shots and steps of its parent up to the moment at which the two part.
+ * Turns the JSON of a baked page into runs that can be played. crates/core/bake/src/film.rs
+ * explains the format. The page has what runs share only once, so this resolves the indices, and
+ * gives each run the shots and steps of its parent up to the moment at which the two part.
  *
  * @import { Film, FilmLine, FilmMessage, FilmRun, FilmView } from "../shared/api.js"
  *

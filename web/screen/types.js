@@ -1,6 +1,6 @@
 /**
- * The measured slides, as `crates/export/pptx/src/model.rs` reads them. Lengths are CSS pixels from the
- * corner of a sheet.
+ * The measured slides, as `crates/export/pptx/src/model.rs` reads them. Lengths are CSS pixels from
+ * the corner of a sheet.
  *
  * @typedef {number[]} Colour Red, green, blue and opacity, each from 0 to 255.
  * @typedef {number[]} Frame Left, top, width and height.

@@ -17,8 +17,9 @@ import { toCorner } from "../../slide/draw/layout.js";
 import { shape } from "../../slide/draw/shape.js";
 
 /**
- * Puts a comparison into the words of the picture, as crates/core/scene/src/picture/frames/reason.rs
- * does. Undefined unless it is between two numbers, of which the actor's card shows at least one.
+ * Puts a comparison into the words of the picture, as
+ * crates/core/scene/src/picture/frames/reason.rs does. Undefined unless it is between two numbers,
+ * of which the actor's card shows at least one.
  * @param {{ left: Value, sign: string, right: Value }} compared
  * @param {string} [labels] those of both sides on the card, if it shows any: `|promised`
  * @param {string} [labelsBefore] the same for the comparison in the row before

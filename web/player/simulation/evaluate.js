@@ -398,8 +398,8 @@ export const joined = (all) =>
     : `${all[0]}`;
 
 /**
- * A value in a sentence, formatted as in crates/core/protocol/src/format.rs: actors of the same role
- * share its name, as in `acceptors 1 and 3`, and a dash in a list stands for nothing.
+ * A value in a sentence, formatted as in crates/core/protocol/src/format.rs: actors of the same
+ * role share its name, as in `acceptors 1 and 3`, and a dash in a list stands for nothing.
  * @type {(value: any) => string}
  */
 export function spoken(value) {
@@ -435,7 +435,9 @@ export const text = (parts, frame, instead) =>
       expr ? attempt(() => spoken(value(expr, frame)), () => instead) : words)
     .join("");
 
-/** The text for a value that cannot be computed; the same as in crates/core/protocol/src/format.rs. */
+/**
+ * The text for a value that cannot be computed; the same as in crates/core/protocol/src/format.rs.
+ */
 export const MISSING = "—";
 
 /** A text as the picture shows it, with a dash for each `none`. @type {(text: string) => string} */
@@ -476,7 +478,8 @@ export function effect({ body }, frame) {
     const of = (/** @type {Expr} */ expr) => value(expr, inside);
 
     /**
-     * What each statement does, by the names of `Instruction` in crates/core/protocol/src/program.rs.
+     * What each statement does, by the names of `Instruction` in
+     * crates/core/protocol/src/program.rs.
      * @type {{ [Kind in Statement["kind"]]: (statement: Statement & { kind: Kind }) => void }}
      */
     const INSTRUCTIONS = {

@@ -1,6 +1,7 @@
 /**
  * What expressions do with lists, tables and records, as an addition to evaluate.js. Few protocols
- * have any, so most pages do without this module: see crates/core/generator/src/page/player/parts.rs.
+ * have any, so most pages do without this module: see
+ * crates/core/generator/src/page/player/parts.rs.
  *
  * @import { Actor, List, Scene, Value } from "../types.js"
  * @import { Computation, Functions } from "./evaluate.js"

@@ -8,9 +8,9 @@
 const NEVER = { condition: { Value: { Truth: false } } };
 
 /**
- * A role without the lines with some labels, like crates/core/protocol/src/ablation.rs: a register no
- * longer survives a crash, a rule never runs and no message waits for it, a guard always holds, and
- * a statement does nothing. Rules and registers keep their positions.
+ * A role without the lines with some labels, like crates/core/protocol/src/ablation.rs: a register
+ * no longer survives a crash, a rule never runs and no message waits for it, a guard always holds,
+ * and a statement does nothing. Rules and registers keep their positions.
  * @type {(role: Role, labels: number[]) => Role}
  */
 function lacking(role, labels) {

@@ -1,6 +1,7 @@
 /**
- * Chooses the event whose rule is worth showing, like crates/core/scene/src/picture/frames/beats.rs, and
- * finds the comparison for which an actor has refused a message.
+ * Chooses the event whose rule is worth showing, like
+ * crates/core/scene/src/picture/frames/beats.rs, and finds the comparison for which an actor has
+ * refused a message.
  *
  * @import { Beat, Happening, Scene } from "../types.js"
  * @import { Line, Trace } from "./trace.js"

@@ -1,6 +1,6 @@
 /**
- * Turns a seed and timed clicks into a run, like crates/core/simulation/src/timeline.rs. There is one
- * queue, ordered by time in whole milliseconds and then by sequence number. This module uses no
+ * Turns a seed and timed clicks into a run, like crates/core/simulation/src/timeline.rs. There is
+ * one queue, ordered by time in whole milliseconds and then by sequence number. This module uses no
  * clock, and only the random numbers that the page carries.
  *
  * @import { Actor, Choice, Click, Due, Duration, Ending, Envelope, Happening, Moment, Pending,

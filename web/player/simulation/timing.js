@@ -1,7 +1,7 @@
 /**
  * How long messages travel and actions wait, and what chance chooses, like
- * crates/core/simulation/src/timing.rs. Everything depends on the numbers of a seed, and on how often
- * something has happened before.
+ * crates/core/simulation/src/timing.rs. Everything depends on the numbers of a seed, and on how
+ * often something has happened before.
  *
  * @import { Actor, Envelope } from "../types.js"
  * @typedef {{ least: number, most: number }} Bounds

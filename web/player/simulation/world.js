@@ -1,6 +1,6 @@
 /**
- * The state of all actors, and the steps that change it, like crates/core/simulation/src/world.rs. A
- * world is never changed in place, so each event of a run can keep the one that it led to. The
+ * The state of all actors, and the steps that change it, like crates/core/simulation/src/world.rs.
+ * A world is never changed in place, so each event of a run can keep the one that it led to. The
  * messages in flight are stored in the run.
  *
  * @import { Actor, BareEvent, Choice, Envelope, Held, Rule, Scene, Trigger, Value, What,
