@@ -1,9 +1,9 @@
 /**
  * Draws the controls for the keys of a scene, as the schema describes them.
  *
- * Values are those of `KeyValue` in `crates/edit/patch/src/toml_patch.rs`: a table is `{ entries
- * }`, a list of tables is a list of such entries, and `null` is no value. The server chooses a
- * control that can show the value, in `crates/edit/editor/src/form_control.rs`.
+ * Values are those of `KeyValue` in `crates/edit/patch/src/toml_value.rs`: a table is
+ * `{ entries }`, a list of tables is a list of such entries, and `null` is no value. The server
+ * chooses a control that can show the value, in `crates/edit/editor/src/form_control.rs`.
  *
  * @import { Control, FormKey } from "../shared/api.js"
  * @import { Editor } from "./types.js"
