@@ -65,7 +65,7 @@ function shrink(jobs) {
   return hopeless;
 }
 
-/** Short slides are small only because many share a sheet. @param {Job[]} jobs */
+/** Adds the slides whose letters are too small to the list. @param {Job[]} jobs */
 function listIllegible(jobs) {
   /** @param {HTMLElement} block */
   const isIllegible = (block) => block.offsetHeight
@@ -74,6 +74,7 @@ function listIllegible(jobs) {
   const { dataset } = document.documentElement;
   const pages = new Set(dataset.tooSmall?.split(" "));
   for (const { sheet, parts } of jobs) {
+    // A short slide is small only because many share a sheet, and splitting it would not help.
     if (sheet.dataset.room !== "long" && !parts.some((part) => part.style.zoom)) continue;
     const blocks = parts.flatMap((part) => [part, ...findAll("p, li, pre, td", part)]);
     const page = sheet.closest("[id]")?.id;

@@ -158,7 +158,7 @@ fn touches_block(line: &str, open: &mut Option<(usize, usize)>) -> bool {
 }
 
 /// Whether a line has no words of its own: it is empty, a pause, the start of a column or a box, or
-/// a rule. The package `deck` gives them their meaning.
+/// a rule. The package `markup` gives them their meaning.
 fn is_marker_line(line: &str) -> bool {
     let is_pause = line == ". . ." || line == "\\pause";
     let is_rule = line.contains("--") || line.contains('|');
