@@ -12,8 +12,12 @@ state-checksums = ["e8b7be43", "71beeff9", "06b9df6f", "98dd4acc"]
 
 /// Builds a table whose lines are separated by spaces. Returns whether that works, and the messages.
 fn build(table: &str) -> (bool, String) {
+    build_with_settings(table, SETTINGS)
+}
+
+fn build_with_settings(table: &str, settings: &str) -> (bool, String) {
     let mut inputs = make_inputs(table.replace(' ', "\n").as_bytes(), SCENES);
-    (inputs.content.files).insert("deck.toml".into(), SETTINGS.into());
+    (inputs.content.files).insert("deck.toml".into(), settings.into());
     let (site, messages) = try_build(&inputs);
     (site.is_some(), messages)
 }
@@ -60,6 +64,23 @@ fn doubt_about_the_pictures_is_an_error_with_a_remedy() {
             assert!(!is_built && messages.contains(reason), "{rows}: {messages}");
             assert!(messages.contains("--table FILE") && messages.contains("`scene` column"));
         }
+    }
+}
+
+#[test]
+fn a_moved_row_is_noticed_after_an_edit_of_its_text() {
+    // Slide 1 had the phrases `b` and `e`, and slide 2 had `c`.
+    let settings = SETTINGS.replace("71beeff9", "71beeff9 efda7a5a");
+    let build = |rows: &str| {
+        let table = format!("state,title,subtitle 0,Why,a {rows} 3,How,d");
+        build_with_settings(&table, &settings)
+    };
+
+    let (is_built, messages) = build("1,Why,new!c. 2,Why,edited.e?");
+    let reason = "the text of slide 2 now has the number 1";
+    assert!(!is_built && messages.contains(reason), "{messages}");
+    for rows in ["1,Why,edited.e? 2,Why,new!c.", "1,Why,b. 2,Why,e.new"] {
+        assert_eq!(build(rows), (true, String::new()), "{rows}");
     }
 }
 

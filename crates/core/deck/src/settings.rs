@@ -26,7 +26,8 @@ pub struct Numbering {
     pub last_state: Option<Spanned<u32>>,
     /// The title of each row, from state 0.
     pub titles: Vec<Spanned<String>>,
-    /// The CRC-32 of each caption in hexadecimal, from state 0. It tells rows with one title apart.
+    /// For each state from 0, the CRC-32 in hexadecimal of its caption or of some of its phrases,
+    /// separated by spaces. They tell rows with one title apart.
     pub checksums: Vec<Spanned<String>>,
 }
 

@@ -2,7 +2,7 @@
 //!
 //! A scene that lists its `slides` stays with those numbers. If a row is inserted or deleted and
 //! the others are renumbered, it appears under the wrong text. An edited text is no sign of that,
-//! but a title or a caption that has left its number for another one is.
+//! but a title or a part of a caption that has left its number for another one is.
 
 use crate::columns::SlideColumn;
 use crate::settings::Numbering;
@@ -19,8 +19,8 @@ const ADOPTION_HELP: &str = "after that, `synod new DIR --lesson paxos --table F
 struct Marks<'a> {
     /// What a mark stands for, in messages.
     noun: &'static str,
-    /// The mark of each state.
-    expected: &'a [Spanned<String>],
+    /// The marks of each state. Any one of them identifies its row.
+    expected: Vec<Vec<&'a str>>,
     /// The marks that the rows have now, each with the number that is written in its row.
     found: Vec<(&'a Spanned<u32>, String)>,
 }
@@ -28,25 +28,29 @@ struct Marks<'a> {
 impl<'a> Marks<'a> {
     fn new(
         noun: &'static str,
-        expected: &'a [Spanned<String>],
+        expected: Vec<Vec<&'a str>>,
         rows: &'a [NumberedRow<'_>],
-        mark_of: fn(&NumberedRow<'_>) -> Option<String>,
+        marks_of: fn(&NumberedRow<'_>) -> Vec<String>,
     ) -> Marks<'a> {
-        let rows = rows.iter().filter(|_| !expected.is_empty());
-        let found = rows.filter_map(|row| Some((row.written.as_ref()?, mark_of(row)?)));
+        let mut found = Vec::new();
+        for row in rows.iter().filter(|_| !expected.is_empty()) {
+            if let Some(written) = &row.written {
+                found.extend(marks_of(row).into_iter().map(|mark| (written, mark)));
+            }
+        }
         Marks {
             noun,
             expected,
-            found: found.collect(),
+            found,
         }
     }
 
     fn is_expected(&self, number: u32, mark: &str) -> bool {
         let expected = self.expected.get(number as usize);
-        expected.is_some_and(|expected| expected.value == mark)
+        expected.is_some_and(|marks| marks.contains(&mark))
     }
 
-    /// Whether a row with this number has the expected mark.
+    /// Whether a row with this number has an expected mark.
     fn is_in_place(&self, number: u32) -> bool {
         let mut found = self.found.iter();
         found.any(|(written, mark)| written.value == number && self.is_expected(number, mark))
@@ -55,12 +59,12 @@ impl<'a> Marks<'a> {
     /// Finds a row with the mark that another number has lost, unless `is_sure` of its own number.
     /// Returns its number and the other one.
     fn find_moved(&self, is_sure: impl Fn(u32) -> bool) -> Option<(&'a Spanned<u32>, u32)> {
-        let states = (0..).zip(self.expected);
+        let states = (0..).zip(&self.expected);
         let lost: Vec<_> = states
             .filter(|(state, _)| !self.is_in_place(*state))
             .collect();
         self.found.iter().find_map(|(written, mark)| {
-            let (former, _) = lost.iter().find(|(_, expected)| expected.value == *mark)?;
+            let (former, _) = lost.iter().find(|(_, marks)| marks.contains(&&**mark))?;
             let is_moved = !self.is_expected(written.value, mark) && !is_sure(written.value);
             is_moved.then_some((*written, *former))
         })
@@ -72,12 +76,16 @@ fn title_of(row: &NumberedRow<'_>) -> Option<String> {
     Some(cell.text.trim().to_string())
 }
 
-fn caption_checksum_of(row: &NumberedRow<'_>) -> Option<String> {
-    let cell = row.cells.non_empty(SlideColumn::Subtitle)?;
-    Some(format!(
-        "{:08x}",
-        crc32fast::hash(cell.text.trim().as_bytes())
-    ))
+/// Returns the checksums of a row's caption and of its phrases, most of which survive an edit.
+fn caption_checksums_of(row: &NumberedRow<'_>) -> Vec<String> {
+    let Some(cell) = row.cells.non_empty(SlideColumn::Subtitle) else {
+        return Vec::new();
+    };
+    let phrases = cell.text.split(['.', ',', ';', '?', '!']);
+    std::iter::once(&*cell.text)
+        .chain(phrases)
+        .map(|text| format!("{:08x}", crc32fast::hash(text.trim().as_bytes())))
+        .collect()
 }
 
 /// Returns an error if the rows seem to have other numbers than the scenes expect.
@@ -86,8 +94,13 @@ pub(super) fn find_renumbering(
     rows: &[NumberedRow<'_>],
     has_states: bool,
 ) -> Option<Diagnostic> {
-    let texts = Marks::new("text", &numbering.checksums, rows, caption_checksum_of);
-    let titles = Marks::new("title", &numbering.titles, rows, title_of);
+    let checksums = numbering.checksums.iter();
+    let checksums = checksums.map(|list| list.value.split_whitespace().collect());
+    let texts = Marks::new("text", checksums.collect(), rows, caption_checksums_of);
+    let titles = numbering.titles.iter().map(|title| vec![&*title.value]);
+    let titles = Marks::new("title", titles.collect(), rows, |row| {
+        Vec::from_iter(title_of(row))
+    });
     // A row that names its scene takes the picture along.
     let named = rows
         .iter()
