@@ -16,6 +16,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use support::binary::synod_binary;
 use support::files::copy_folder;
+use support::photos::encode_photo;
 use synod::site::{self, Inputs};
 use tempfile::TempDir;
 
@@ -438,9 +439,19 @@ impl Newcomer<'_> {
                     1,
                     "{place}: {file} has no\n{old}"
                 );
+                self.save_photos(text);
                 self.write_file(file, &before.replace(&old, &side('-')))
             }
             _ => 0,
+        }
+    }
+
+    /// Puts a photo into `content` for each JPEG file that a text shows. Newcomers bring their own.
+    fn save_photos(&self, text: &str) {
+        let targets = text.split("](").skip(1).filter_map(|it| it.split_once(')'));
+        for (name, _) in targets.filter(|(name, _)| name.ends_with(".jpg")) {
+            let photo = encode_photo([1_200, 1_600], false, 80);
+            fs::write(self.folder.join("content").join(name), photo).expect("it can be written");
         }
     }
 
