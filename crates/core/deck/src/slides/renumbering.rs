@@ -82,7 +82,7 @@ fn caption_checksums_of(row: &NumberedRow<'_>) -> Vec<String> {
         return Vec::new();
     };
     let phrases = cell.text.split(['.', ',', ';', '?', '!']);
-    std::iter::once(&*cell.text)
+    std::iter::once(cell.text)
         .chain(phrases)
         .map(|text| format!("{:08x}", crc32fast::hash(text.trim().as_bytes())))
         .collect()
