@@ -10,6 +10,7 @@ use crate::layout::scale::Scale;
 use crate::number::{Percent, count_to_i32};
 use scene::Picture;
 use scene::cast::{Actor, RoleIndex};
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The fewest peers that stand in a circle.
@@ -62,6 +63,9 @@ pub(super) struct Needs<'a> {
     pub links: BTreeMap<LanePair, BTreeSet<&'a str>>,
     pub diagram: Option<DiagramRequest<'a>>,
     pub is_tall: bool,
+    /// The results of [`Needs::label_size`] by link, font size and number of lines. The search for
+    /// a layout asks for the same ones with each form of cards that it tries.
+    label_sizes: RefCell<BTreeMap<(LanePair, i32, usize), Size>>,
 }
 
 /// The room that the box around some roles takes.
@@ -113,6 +117,7 @@ impl<'a> Needs<'a> {
             links: BTreeMap::new(),
             diagram,
             is_tall,
+            label_sizes: RefCell::default(),
         };
         for picture in needs.pictures.clone() {
             needs.add_links(picture);
@@ -324,10 +329,14 @@ impl<'a> Needs<'a> {
 
     /// Returns the size of the largest label between two lanes.
     pub fn label_size(&self, link: LanePair, font: FontMetrics, n_lines: usize) -> Size {
-        let labels = self.links.get(&link).into_iter().flatten();
-        labels
-            .map(|label| measure_message_pill(label, font, n_lines))
-            .fold(Size::ZERO, Size::max)
+        let mut known = self.label_sizes.borrow_mut();
+        let key = (link, font.message_font_size(), n_lines);
+        *known.entry(key).or_insert_with(|| {
+            let labels = self.links.get(&link).into_iter().flatten();
+            labels
+                .map(|label| measure_message_pill(label, font, n_lines))
+                .fold(Size::ZERO, Size::max)
+        })
     }
 }
 
