@@ -136,6 +136,9 @@ pub fn list_classes(cell: &str) -> impl Iterator<Item = String> {
 
 /// Returns the tags of a cell in order, except those in code and formulas.
 pub(crate) fn find_tags(cell: &str) -> Vec<FoundTag> {
+    if !cell.contains('<') {
+        return Vec::new();
+    }
     let lines = expand_line_ending_br_tags(cell);
     let mut found = PairedTags::default();
     let mut is_code = false;
