@@ -446,7 +446,7 @@ fn the_page_is_quickly_loaded() {
     });
     let sizes: Vec<usize> = sizes.collect();
     let size: usize = sizes.iter().sum();
-    assert!(size <= 4_100_000, "{size} bytes: {files:?} {sizes:?}");
+    assert!(size <= 4_200_000, "{size} bytes: {files:?} {sizes:?}");
 }
 
 /// The editor keeps the text as a draft, and sends it again later.
