@@ -548,6 +548,11 @@ pub async fn keys_move_both_windows_by_one_beat(browser: &mut Browser) {
     talk.wait_for_beat(0, 0).await;
     talk.wait_for_presenter_text("#ahead", "First").await;
     talk.switch_to(&talk.presenter).await;
+    // The clock is started and paused, so that the pace does not depend on how long the test takes.
+    for _ in 0..2 {
+        let click = "(document.querySelector('[data-do=clock]').click(), true)";
+        browser.eval(click).await;
+    }
     // The talk is planned with ten minutes per step.
     browser
         .eval("(document.querySelector('#minutes').value = 100)")
