@@ -104,7 +104,7 @@ export function listenToTalk() {
   // The audience's window has no buttons. In a picture that plays, clicks mean something else.
   find("[data-talk] .plain main")?.addEventListener("click", (/** @type {any} */ { target }) => {
     // The SVG is the layer on which the pen draws.
-    const isOwned = target.closest("a, #explore, main > figure > svg") || `${getSelection()}`;
+    const isOwned = target.closest("a, #explore, main > svg") || `${getSelection()}`;
     if (!isOwned) tellTalk({ press: { key: "PageDown" } });
   });
   for (const what of ["fullscreen", "presenter", "black", "white"]) {

@@ -84,6 +84,10 @@ pub async fn marks_are_at_the_same_spot_in_both_windows(browser: &mut Browser) {
     click_in_desk("pen").await;
     enter_slide(browser, &audience).await;
     wait_for_pen(browser, true).await;
+    // Only Firefox ends every stroke with a click, which must not turn the slide.
+    let click = "document.querySelector('main > svg[style]')
+        .dispatchEvent(new MouseEvent('click', { bubbles: true }))";
+    browser.eval(click).await;
     draw_on_target(browser).await;
     wait_for_strokes(browser, 1).await;
     enter_slide(browser, &presenter).await;
