@@ -646,6 +646,20 @@ fn a_file_with_nearly_the_right_name_is_found() {
 }
 
 #[test]
+fn a_workbook_that_is_copied_over_a_table_of_text_is_told_to_be_renamed() {
+    let folder = TempDir::new().expect("a folder can be made");
+    let content = folder.path().join("content");
+    fs::create_dir(&content).expect("it is new");
+    fs::write(content.join("slides.tsv"), b"PK\x03\x04\x14\0\xff").expect("it can be written");
+    let output = run_synod(folder.path(), &[]);
+    let (_, messages) = stdout_and_stderr(&output);
+    assert!(!output.status.success());
+    for expected in ["content/slides.tsv", "ends in `.xlsx`", "1 error"] {
+        assert!(messages.contains(expected), "{expected}: {messages}");
+    }
+}
+
+#[test]
 fn a_copy_of_the_table_that_is_not_read_is_a_warning() {
     let folder = TempDir::new().expect("a folder can be made");
     assert!(

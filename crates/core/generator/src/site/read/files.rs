@@ -62,11 +62,14 @@ pub fn load_table(
         }
     }
 
+    let (path, bytes) = (content.display_path(&file), &content.files[&file]);
     if is_ambiguous {
         None
     } else if is_spreadsheet(&file) {
-        let (path, bytes) = (content.display_path(&file), &content.files[&file]);
         sheet::read_unambiguous_spreadsheet(&path, bytes, schema, language, diagnostics)
+    } else if sheet::is_spreadsheet(&file, bytes) {
+        diagnostics.push(misnamed_spreadsheet_error(path));
+        None
     } else {
         load_required_file(content, &file, diagnostics)
     }
@@ -78,6 +81,13 @@ fn ambiguous_table_error(content: &Folder, file: &str, other: &str) -> Diagnosti
     let message = format!("cannot tell whether to read `{file}` or `{other}`");
     Diagnostic::error(span, message)
         .help("keep the one that you edit, and delete the other or move it to another folder")
+}
+
+/// Builds the error for a spreadsheet that has been copied over a table of text.
+fn misnamed_spreadsheet_error(path: String) -> Diagnostic {
+    let span = Source::new(path, "").span(0..0);
+    Diagnostic::error(span, "this is a spreadsheet with the name of a text file")
+        .help("rename it so that it ends in `.xlsx`, or in `.ods` if it is from LibreOffice")
 }
 
 /// Builds the warning for `copy`, which seems to be a copy of `file`, the table `name`.
