@@ -448,7 +448,8 @@ impl Newcomer<'_> {
 
     /// Puts a photo into `content` for each JPEG file that a text shows. Newcomers bring their own.
     fn save_photos(&self, text: &str) {
-        let targets = text.split("](").skip(1).filter_map(|it| it.split_once(')'));
+        let links = text.split("](").skip(1);
+        let targets = links.filter_map(|link| link.split_once(')'));
         for (name, _) in targets.filter(|(name, _)| name.ends_with(".jpg")) {
             let photo = encode_photo([1_200, 1_600], false, 80);
             fs::write(self.folder.join("content").join(name), photo).expect("it can be written");

@@ -64,7 +64,8 @@ impl<'a> Marks<'a> {
             .filter(|(state, _)| !self.is_in_place(*state))
             .collect();
         self.found.iter().find_map(|(written, mark)| {
-            let (former, _) = lost.iter().find(|(_, marks)| marks.contains(&&**mark))?;
+            let mark = mark.as_str();
+            let (former, _) = lost.iter().find(|(_, marks)| marks.contains(&mark))?;
             let is_moved = !self.is_expected(written.value, mark) && !is_sure(written.value);
             is_moved.then_some((*written, *former))
         })
