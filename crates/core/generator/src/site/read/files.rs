@@ -27,8 +27,8 @@ pub(crate) fn differ_only_in_slides(before: &Inputs, now: &Inputs) -> bool {
     old_files.eq(new_files) && before.templates == now.templates && before.checks == now.checks
 }
 
-/// Returns whether the file of a table is a spreadsheet, as opposed to text.
-pub(super) fn is_spreadsheet(file: &str) -> bool {
+/// Returns whether the file of a table is named as a spreadsheet, as opposed to text.
+pub(super) fn has_spreadsheet_extension(file: &str) -> bool {
     sheet::EXTENSIONS
         .iter()
         .any(|extension| file.ends_with(extension))
@@ -65,7 +65,7 @@ pub fn load_table(
     let (path, bytes) = (content.display_path(&file), &content.files[&file]);
     if is_ambiguous {
         None
-    } else if is_spreadsheet(&file) {
+    } else if has_spreadsheet_extension(&file) {
         sheet::read_unambiguous_spreadsheet(&path, bytes, schema, language, diagnostics)
     } else if sheet::is_spreadsheet(&file, bytes) {
         diagnostics.push(misnamed_spreadsheet_error(path));

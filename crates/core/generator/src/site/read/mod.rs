@@ -23,7 +23,9 @@ use crate::page::course::series::Series;
 use crate::page::templates::built_in::TemplateFiles;
 use crate::page::templates::{built_in, list_theme_names};
 use crate::site::inputs::{Folder, Inputs, TRANSLATIONS_DIR};
-use crate::site::read::files::{find_table_file, is_spreadsheet, load_optional_file, load_table};
+use crate::site::read::files::{
+    find_table_file, has_spreadsheet_extension, load_optional_file, load_table,
+};
 use deck::columns::uses::SlideSchema;
 use deck::settings;
 use deck::settings::Settings;
@@ -221,7 +223,7 @@ impl<'a> DeckReader<'a> {
         let content = &self.inputs.content;
         // Only a spreadsheet has cells to format, so all languages share the table of a text file.
         let language = match find_table_file(content, SLIDES) {
-            Some(file) if is_spreadsheet(&file) => language,
+            Some(file) if has_spreadsheet_extension(&file) => language,
             _ => words::DEFAULT_LANGUAGE,
         };
         self.tables
