@@ -106,7 +106,7 @@ fn a_cell_follows_its_slide_and_replaces_nobody_elses_text() {
 
     change_table(&mut workspace, "Mine", "Theirs");
     let conflict = json!({
-        "kind": "conflict", "current": "Theirs", "merged": "Mine / Theirs", "needs_choice": true,
+        "kind": "conflict", "current": "Theirs", "merged": "Mine", "merged_with_other": "Theirs", "needs_choice": true,
     });
     assert_eq!(refuse(&mut workspace, &request)["error"], conflict);
 
@@ -217,8 +217,7 @@ fn a_key_replaces_nobody_elses_value() {
         let before = json!(before).to_string();
         json!({ "do": "set_keys", "keys": [[["title"], "Mine"]], "before": before })
     };
-    let conflict =
-        json!({ "kind": "conflict", "current": "\"A\"", "merged": null, "needs_choice": true });
+    let conflict = json!({ "kind": "conflict", "current": "\"A\"", "merged": null, "merged_with_other": null, "needs_choice": true });
     assert_eq!(refuse(&mut workspace, &request("Old"))["error"], conflict);
 
     save(&mut workspace, &request("A"));

@@ -1,6 +1,7 @@
 //! Tests the editor.
 
 pub mod animations;
+pub mod careless_author;
 pub mod cells;
 pub mod forms;
 pub mod language_server;

@@ -1,21 +1,22 @@
 //! When another program saves an older copy of a file, all edits that it lacks are offered back.
 
-use crate::editor::cells::{read_all, read_slide, save};
+use crate::commands::watch::read_status;
+use crate::editor::cells::{read_all, read_slide, refuse, save};
 use crate::editor::other_programs::{
     ROWS, TABLE_FILES, edit_second_slide, open_table, read_outline, read_rows, save_outside,
     save_rows,
 };
 use crate::editor::requests::{make_workspace, sample_files};
 use editor::Workspace;
+use editor::history::edit_log::EditLog;
 use serde_json::{Value, json};
-use simulation::rng::SeededRng;
-use std::collections::BTreeSet;
-use support::suite::quick_or_full;
+use support::watch_process::WatchProcess;
 
-const TABLE: &str = "slides.tsv";
+pub const TABLE: &str = "slides.tsv";
 
-/// Returns a line for each change on offer, with added words in `[]` and removed ones in `{}`.
-fn read_offers(workspace: &mut Workspace) -> Vec<String> {
+/// Returns a line for each change and each choice on offer, with added words in `[]` and removed ones
+/// in `{}`.
+pub fn read_offers(workspace: &mut Workspace) -> Vec<String> {
     let outline = read_outline(workspace);
     let changes = list(&outline["overwritten"]).flat_map(|offer| list(&offer["changes"]));
     let lines = changes.map(|change| {
@@ -24,10 +25,15 @@ fn read_offers(workspace: &mut Workspace) -> Vec<String> {
         parts.extend(list(&change["texts"]).map(bracket_marks));
         parts.join(": ")
     });
-    lines.collect()
+    let choices = list(&outline["overwritten"]).flat_map(|offer| list(&offer["choices"]));
+    let choices = choices.map(|choice| {
+        let [own, other] = [&choice["own"], &choice["other"]].map(bracket_marks);
+        format!("{own} or {other}")
+    });
+    lines.chain(choices).collect()
 }
 
-fn list(value: &Value) -> std::slice::Iter<'_, Value> {
+pub fn list(value: &Value) -> std::slice::Iter<'_, Value> {
     value.as_array().expect("it is a list").iter()
 }
 
@@ -49,14 +55,34 @@ fn bracket_marks(marked: &Value) -> String {
     text
 }
 
-fn answer(workspace: &mut Workspace, request: &str) {
-    let id = read_outline(workspace)["overwritten"][0]["id"].take();
-    let response = save(workspace, &json!({ "do": request, "id": id }));
-    assert_eq!(response["outline"]["overwritten"], json!([]));
+/// Answers the first offer, and takes the editor's version where `keeps_own` says so.
+pub fn answer(workspace: &mut Workspace, request: &str, mut keeps_own: impl FnMut() -> bool) {
+    let offer = read_outline(workspace)["overwritten"][0].take();
+    let keeps_own = Vec::from_iter(list(&offer["choices"]).map(|_| keeps_own()));
+    let request = json!({ "do": request, "id": offer["id"], "keeps_own": keeps_own });
+    save(workspace, &request);
 }
 
 fn put_back(workspace: &mut Workspace) {
-    answer(workspace, "restore_overwritten");
+    answer(workspace, "restore_overwritten", || true);
+    assert_eq!(read_offers(workspace), [""; 0]);
+}
+
+fn leave_out(workspace: &mut Workspace) {
+    answer(workspace, "discard_overwritten", || false);
+    assert_eq!(read_offers(workspace), [""; 0]);
+}
+
+/// Returns the workspace of a new `synod watch`, after the files have changed in the meantime.
+pub fn restart(workspace: &Workspace, saved: &[(&str, &str)]) -> Workspace {
+    let log = EditLog::from_json(&workspace.edit_log().to_json());
+    let mut restarted = Workspace::default();
+    restarted.set_edit_log(log.expect("it is whole"));
+    let mut inputs = workspace.inputs().clone();
+    let saved = saved.iter().map(|&(name, text)| (name.into(), text.into()));
+    inputs.content.files.extend(saved);
+    restarted.set_inputs(inputs);
+    restarted
 }
 
 fn type_text(workspace: &mut Workspace, text: &str) {
@@ -102,8 +128,8 @@ fn edits_are_put_back_beside_all_newer_words() {
         (
             &json!({ "type": "mine" }),
             "Two,other/Three,c",
-            "edit: Two: [mine /] other",
-            "Two,mine / other/Three,c",
+            "[mine] or [other]",
+            "Two,mine/Three,c",
         ),
         (
             &json!({ "type": "" }),
@@ -204,7 +230,7 @@ fn an_offer_lasts_until_it_is_answered_or_its_words_return() {
         save_rows(&mut workspace, TABLE, &ROWS.replace("Two,b", row));
         assert_eq!(read_offers(&mut workspace).len(), n_changes, "{row}");
     }
-    answer(&mut workspace, "discard_overwritten");
+    leave_out(&mut workspace);
     save_rows(&mut workspace, TABLE, &ROWS.replace("Two,b", "2nd,b"));
     assert_eq!(read_outline(&mut workspace)["overwritten"], json!([]));
 }
@@ -266,145 +292,245 @@ fn a_deleted_slide_that_stays_gets_its_scene_back() {
     let before = read_all(&workspace);
     delete_slide_with_scene(&mut workspace);
 
-    let older_copy = before["slides.csv"].clone().into_bytes();
-    save_outside(&mut workspace, "slides.csv", older_copy);
-    answer(&mut workspace, "discard_overwritten");
+    let mut workspace = restart(&workspace, &[("slides.csv", &before["slides.csv"])]);
+    leave_out(&mut workspace);
     assert_eq!(read_all(&workspace), before);
 }
 
-/// An author who edits one table in the editor, and in copies of any age.
-struct CarelessAuthor {
-    workspace: Workspace,
-    chance: SeededRng,
-    /// Every version that the table has had.
-    copies: Vec<String>,
-    /// The words that were typed in the editor, and not deleted there. All begin with "typed".
-    typed: BTreeSet<String>,
-    /// The words that were deleted in the editor. Only these may go when an offer is accepted.
-    deleted: BTreeSet<String>,
-    n_words: usize,
-}
-
-impl CarelessAuthor {
-    fn pick(&mut self, bound: usize) -> usize {
-        self.chance.next_below(bound as u32) as usize
-    }
-
-    fn read_table(&self) -> String {
-        read_all(&self.workspace)[TABLE].clone()
-    }
-
-    /// Inserts a new word into a text, or replaces one of its words.
-    fn add_word(&mut self, text: &str, prefix: &str) -> String {
-        self.n_words += 1;
-        let word = format!("{prefix}{}", self.n_words);
-        let mut words: Vec<&str> = text.split_whitespace().collect();
-        let start = self.pick(words.len() + 1);
-        let end = (start + usize::from(self.pick(4) == 0)).min(words.len());
-        words.splice(start..end, [word.as_str()]);
-        words.join(" ")
-    }
-
-    fn edit_in_the_page(&mut self) {
-        let before = list_words(&self.read_table());
-        let outline = read_outline(&mut self.workspace);
-        let n_slides = list(&outline["slides"]).len();
-        let slide = &outline["slides"][1 + self.pick(n_slides - 1)];
-        let action = match self.pick(8) {
-            0 => json!("add"),
-            1 => json!({ "move": 1 + self.pick(n_slides - 1) }),
-            2 if n_slides > 3 => json!("remove"),
-            _ => Value::Null,
-        };
-        let request = if action.is_null() {
-            let column = ["title", "subtitle"][self.pick(2)];
-            let old = slide["cells"][column].as_str().unwrap_or_default();
-            let text = self.add_word(old, "typed");
-            json!({ "do": "set_cell", "slide": slide["id"], "column": column, "before": old, "text": text })
-        } else {
-            json!({ "do": "change_slide", "row": slide["row"], "name": slide["name"], "action": action })
-        };
-        save(&mut self.workspace, &request);
-
-        let after = list_words(&self.read_table());
-        self.deleted.extend(before.difference(&after).cloned());
-        self.typed.retain(|word| !self.deleted.contains(word));
-        let added = after
-            .difference(&before)
-            .filter(|word| word.starts_with("typed"));
-        self.typed.extend(added.cloned());
-    }
-
-    /// The other program may change anything, except the typed words that its copy has.
-    fn save_older_copy(&mut self) {
-        let age = self.pick(self.copies.len());
-        let copy = self.copies[age].clone();
-        let mut rows: Vec<String> = copy.lines().map(String::from).collect();
-        let row = 2 + self.pick(rows.len() - 2);
-        match self.pick(6) {
-            0 => rows.insert(row, self.add_word("", "saved") + "\t"),
-            1 => rows[row..].rotate_left(1),
-            2 if rows.len() > 4 => drop(rows.remove(row)),
-            _ => {
-                let mut cells: Vec<String> = rows[row].split('\t').map(String::from).collect();
-                let column = self.pick(cells.len().min(2));
-                cells[column] = self.add_word(&cells[column], "saved");
-                rows[row] = cells.join("\t");
-            }
-        }
-
-        let saved = rows.join("\n") + "\n";
-        let (had, has) = (list_words(&copy), list_words(&saved));
-        let is_deliberate = had.difference(&has).any(|word| word.starts_with("typed"));
-        let saved = if is_deliberate { copy } else { saved };
-        save_outside(&mut self.workspace, TABLE, saved.into_bytes());
-    }
-}
-
-fn list_words(text: &str) -> BTreeSet<String> {
-    let words = text.split(|ch: char| !ch.is_alphanumeric());
-    words.map(String::from).collect()
+/// Types `typed` over `old` on the second slide, and saves a table that has `saved` there.
+fn overwrite_cell(old: &str, typed: &str, saved: &str) -> Workspace {
+    let rows = |text| ROWS.replace("Two,b", &format!("Two,{text}"));
+    let mut workspace = open_table(TABLE);
+    save_rows(&mut workspace, TABLE, &rows(old));
+    type_text(&mut workspace, typed);
+    save_rows(&mut workspace, TABLE, &rows(saved));
+    workspace
 }
 
 #[test]
-#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
-fn every_typed_word_is_in_the_file_or_on_offer() {
-    for seed in 0..quick_or_full(30, 1_000) {
-        let mut author = CarelessAuthor {
-            workspace: open_table(TABLE),
-            chance: SeededRng::new([seed, 0x9e37_79b9, seed.wrapping_mul(0x85eb_ca6b), 7]),
-            copies: Vec::new(),
-            typed: BTreeSet::new(),
-            deleted: BTreeSet::new(),
-            n_words: 0,
-        };
-        for _ in 0..25 {
-            author.copies.push(author.read_table());
-            let has_offer = !read_offers(&mut author.workspace).is_empty();
-            match author.pick(6) {
-                0 | 1 => author.save_older_copy(),
-                2 if has_offer => {
-                    let newest = list_words(&author.read_table());
-                    put_back(&mut author.workspace);
-                    let restored = list_words(&author.read_table());
-                    let mut removed = newest.difference(&restored);
-                    let lost = removed.find(|word| {
-                        word.ends_with(char::is_numeric) && !author.deleted.contains(*word)
-                    });
-                    assert_eq!(lost, None, "seed {seed}:\n{}", author.copies.join("\n"));
-                }
-                _ => author.edit_in_the_page(),
-            }
+fn a_correction_gets_no_offer() {
+    let old = "Each votes onse.";
+    let typed = "Each votes onse. The others recieve that vote.";
+    for (wrong, right) in [
+        ("recieve", "receive"),
+        ("onse", "once"),
+        ("recieve that vote", "all count it again"),
+    ] {
+        let mut workspace = overwrite_cell(old, typed, &typed.replace(wrong, right));
+        assert_eq!(read_offers(&mut workspace), [""; 0], "{right}");
+    }
+}
 
-            let offers = read_offers(&mut author.workspace).join("\n");
-            let table = author.read_table();
-            let kept = list_words(&format!("{table}\n{offers}"));
-            let lost: Vec<_> = author.typed.difference(&kept).collect();
-            let history = author.copies.join("\n");
-            assert!(
-                lost.is_empty(),
-                "seed {seed} loses {lost:?}:\n{history}\n{table}\n{offers}"
-            );
-        }
+#[test]
+fn a_common_word_is_no_sign_of_a_correction() {
+    for old in ["Each votes.", "The node votes."] {
+        let [typed, saved] = ["The others listen.", "The leader waits."];
+        let [typed, saved] = [typed, saved].map(|sentence| format!("{old} {sentence}"));
+        let mut workspace = overwrite_cell(old, &typed, &saved);
+        put_back(&mut workspace);
+        assert!(read_rows(&mut workspace).contains("The others listen. The leader waits."));
+    }
+}
+
+#[test]
+fn a_copy_with_the_first_of_two_sentences_lacks_the_second() {
+    let mut workspace = open_table(TABLE);
+    type_text(&mut workspace, "b Pelicans recieve votes.");
+    type_text(
+        &mut workspace,
+        "b Pelicans recieve votes. Storks count them.",
+    );
+    let theirs = ROWS.replace("Two,b", "Two,b Pelicans receive votes.");
+    save_rows(&mut workspace, TABLE, &theirs);
+    let offer = "edit: Two: b Pelicans receive votes. [Storks count them.]";
+    assert_eq!(read_offers(&mut workspace), [offer]);
+}
+
+#[test]
+fn the_author_chooses_between_two_numbers() {
+    for (keeps_own, expected) in [
+        (true, "Now wait 2.5 s each time"),
+        (false, "Now wait 1.8 s each time"),
+    ] {
+        let mut workspace =
+            overwrite_cell("So wait 1.5 s", "So wait 2.5 s each time", "Now wait 1.8 s");
+        // Another save of the same copy does not decide it, and neither does a bare request.
+        save_rows(
+            &mut workspace,
+            TABLE,
+            &ROWS.replace("b/Three,c", "Now wait 1.8 s/Three,x"),
+        );
+        let id = read_outline(&mut workspace)["overwritten"][0]["id"].take();
+        refuse(
+            &mut workspace,
+            &json!({ "do": "restore_overwritten", "id": id }),
+        );
+
+        answer(&mut workspace, "restore_overwritten", || keeps_own);
+        assert_eq!(read_slide(&mut workspace, 1)["cells"]["subtitle"], expected);
+    }
+}
+
+#[test]
+fn words_that_are_typed_after_the_offer_are_not_replaced_unseen() {
+    let mut workspace = overwrite_cell("wait 1 s", "wait 2 s", "wait 1 s");
+    type_text(&mut workspace, "wait 3 s");
+    let id = read_outline(&mut workspace)["overwritten"][0]["id"].take();
+    refuse(
+        &mut workspace,
+        &json!({ "do": "restore_overwritten", "id": id }),
+    );
+    assert_eq!(read_offers(&mut workspace), ["wait [2] s or wait [3] s"]);
+}
+
+#[test]
+fn the_author_chooses_between_two_colours() {
+    let settings = "colour = \"#8c1515\"\n";
+    let mut workspace = make_workspace(&[("deck.toml", settings), (TABLE, "title\nOne\n")]);
+    save(
+        &mut workspace,
+        &json!({ "do": "set_keys", "keys": [[["colour"], "#004488"]] }),
+    );
+    save_outside(
+        &mut workspace,
+        "deck.toml",
+        settings.replace("8c1515", "117733").into(),
+    );
+    put_back(&mut workspace);
+    assert_eq!(read_all(&workspace)["deck.toml"], "colour = \"#004488\"\n");
+}
+
+#[test]
+fn an_edit_does_not_land_on_the_slide_that_has_replaced_its_own() {
+    let mut workspace = open_table(TABLE);
+    type_text(&mut workspace, "b and mine");
+    save_rows(&mut workspace, TABLE, &ROWS.replace("Two,b", "Other,x"));
+    put_back(&mut workspace);
+    assert!(read_rows(&mut workspace).contains("Two,b and mine/Other,x/"));
+}
+
+#[test]
+fn a_note_does_not_land_in_the_column_that_has_replaced_its_own() {
+    for other_text in ["", "Hint"] {
+        let mut workspace = open_table(TABLE);
+        save_rows(&mut workspace, TABLE, "title,notes/One,/Two,Hint");
+        let id = read_slide(&mut workspace, 1)["id"].take();
+        let request = json!({
+            "do": "set_cell", "slide": id, "column": "notes", "before": "Hint", "text": "Hint secret",
+        });
+        save(&mut workspace, &request);
+        save_rows(
+            &mut workspace,
+            TABLE,
+            &format!("title,more/One,/Two,{other_text}"),
+        );
+        put_back(&mut workspace);
+        let cells = read_slide(&mut workspace, 1)["cells"].take();
+        assert_eq!(cells["notes"], "Hint secret");
+        assert_eq!(cells["more"].as_str().unwrap_or_default(), other_text);
+    }
+}
+
+#[test]
+fn declining_lasts_beyond_a_restart_but_can_be_undone() {
+    let mut workspace = open_table(TABLE);
+    let older_copy = read_all(&workspace)[TABLE].replace("Four", "Last");
+    type_text(&mut workspace, "b and mine");
+    save_rows(&mut workspace, TABLE, ROWS);
+    leave_out(&mut workspace);
+    let mut restarted = restart(&workspace, &[(TABLE, &older_copy)]);
+    assert_eq!(read_offers(&mut restarted), [""; 0]);
+
+    save(&mut workspace, &json!({ "do": "undo" }));
+    assert_eq!(read_offers(&mut workspace), ["edit: Two: b [and mine]"]);
+}
+
+#[test]
+fn a_copy_of_a_copy_still_lacks_the_edit() {
+    let mut workspace = open_table(TABLE);
+    type_text(&mut workspace, "mine");
+    let older = ROWS.replace("Four", "Last");
+    save_rows(&mut workspace, TABLE, &older);
+    save_rows(&mut workspace, TABLE, &ROWS.replace("Two,b", "Two,mine"));
+    save_rows(&mut workspace, TABLE, &older.replace("One", "First"));
+    assert_eq!(read_offers(&mut workspace), ["edit: Two: {b} [mine]"]);
+}
+
+#[test]
+fn two_overwritten_versions_of_a_word_are_offered_in_turn() {
+    let mut workspace = overwrite_cell("b", "first", "b");
+    type_text(&mut workspace, "second");
+    save_rows(&mut workspace, TABLE, ROWS);
+    answer(&mut workspace, "restore_overwritten", || true);
+    assert_eq!(read_offers(&mut workspace), ["[second] or [first]"]);
+}
+
+#[test]
+fn an_emptied_table_can_be_put_back() {
+    let mut workspace = open_table(TABLE);
+    type_text(&mut workspace, "mine");
+    let before = read_all(&workspace);
+    save_outside(&mut workspace, TABLE, Vec::new());
+    put_back(&mut workspace);
+    assert_eq!(read_all(&workspace), before);
+}
+
+#[test]
+fn a_log_of_the_first_format_still_has_its_offer() {
+    let log = EditLog::from_json(include_bytes!("../kept/first-edits.json"));
+    let mut workspace = Workspace::default();
+    workspace.set_edit_log(log.expect("it is whole"));
+    save_rows(&mut workspace, TABLE, "title,subtitle/One,a/Two,b/Three,x");
+    assert_eq!(read_offers(&mut workspace), ["edit: Two: b [and mine]"]);
+}
+
+const LOG_FILE: &str = ".synod-edits/slides.json";
+
+#[test]
+fn an_older_copy_that_is_saved_between_two_runs_is_reported() {
+    let table = "title\tsubtitle\nOne\ta\n";
+    let mut watched = WatchProcess::from_files(&[(TABLE, table)]);
+    let text = table.replace("\ta", "\ta secret");
+    watched
+        .send_request(&json!({ "do": "save_file", "file": TABLE, "before": table, "text": text }));
+    watched.stop();
+    watched.save_file(TABLE, table);
+    watched.restart();
+
+    watched.wait_until("a warning", |it| {
+        it.count_output_lines("has overwritten") == 1
+    });
+    assert!(!watched.output().contains("secret"));
+    assert_eq!(read_status(&watched)["overwritten"], json!([TABLE]));
+    assert_eq!(watched.read_file(".synod-edits/.gitignore"), "*\n");
+    let mut published = std::collections::BTreeMap::new();
+    support::files::read_files_recursively(&watched.folder.path().join("dist"), "", &mut published);
+    assert!(
+        !published
+            .values()
+            .any(|file| String::from_utf8_lossy(file).contains("a secret"))
+    );
+}
+
+#[test]
+fn a_log_that_cannot_be_read_is_kept_and_stops_nothing() {
+    let outside = r#"{"format":1,"files":{"../a.toml":[{"number":0,"parent":0,"source":"editor","lines":[]}]}}"#;
+    let cases = [
+        (r#"{"format":2,"files":0}"#, "a newer Synod"),
+        (r#"{"format":1,"fi"#, "damaged"),
+        (
+            &outside.replace("[]", "[[0,9]]").replace("../a", "deck"),
+            "damaged",
+        ),
+        (outside, "damaged"),
+    ];
+    for (log, reason) in cases {
+        let table = "title\nOne\n";
+        let watched = WatchProcess::from_files(&[(TABLE, table), (LOG_FILE, log)]);
+        watched.wait_until("a warning", |it| it.count_output_lines(reason) == 1);
+        let request =
+            json!({ "do": "save_file", "file": TABLE, "before": table, "text": "title\nTwo\n" });
+        assert_eq!(watched.send_request(&request)["type"], "saved");
+        assert_eq!(watched.read_file(LOG_FILE), log);
     }
 }

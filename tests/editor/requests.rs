@@ -261,7 +261,7 @@ fn no_text_gets_lost() {
     let response = watched.set_text("one.html", caption, "Mine");
     assert_eq!(
         response["error"],
-        json!({ "kind": "conflict", "current": "Theirs", "merged": "Mine / Theirs", "needs_choice": true })
+        json!({ "kind": "conflict", "current": "Theirs", "merged": "Mine", "merged_with_other": "Theirs", "needs_choice": true })
     );
 
     // Another row above it makes no difference.

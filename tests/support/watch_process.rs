@@ -110,7 +110,7 @@ impl WatchProcess {
     pub fn read_files(&self) -> BTreeMap<String, Vec<u8>> {
         let mut files = BTreeMap::new();
         crate::files::read_files_recursively(&self.content_path(""), "", &mut files);
-        files.remove(".checks");
+        files.retain(|name, _| name != ".checks" && !name.starts_with(".synod-edits/"));
         files
     }
 

@@ -100,9 +100,10 @@ export class Deck extends EventTarget {
       const old = this.status;
       this.status = status;
       // The progress of a search says nothing new about the files.
-      const isNews = (/** @type {"pages" | "problems"} */ part) =>
+      const isNews = (/** @type {"pages" | "problems" | "overwritten"} */ part) =>
         JSON.stringify(old?.[part]) !== JSON.stringify(status[part]);
-      if (isNews("pages") || isNews("problems") || status.search.is !== "running") this.refresh();
+      const hasNews = isNews("pages") || isNews("problems") || isNews("overwritten");
+      if (hasNews || status.search.is !== "running") this.refresh();
       if (isNews("pages") && !this.nEdits) this.isRearranged = false;
       this.changed();
     }, IN_STUDIO);

@@ -49,11 +49,15 @@ export function describeDraft(editor, draft) {
   if (error.kind === "conflict") {
     const message = "This text was also changed elsewhere. There, it now says:";
     const { current, merged } = error;
-    const keepBoth = { label: "Keep both", run: () => drafts.retry(draft, { keepsBoth: true }) };
+    // Only the words that both have changed are chosen. A value that is no text has no words.
+    /** @param {boolean} isOwn */
+    const choose = (isOwn) => {
+      if (merged !== null) return drafts.retry(draft, { choice: { current, isOwn } });
+      return isOwn ? drafts.retry(draft, { before: current }) : discard();
+    };
     const fixes = [
-      ...(merged === null ? [] : [keepBoth]),
-      { label: "Keep mine", run: () => drafts.retry(draft, { before: current }) },
-      { label: "Use the other one", run: discard },
+      { label: "Keep mine", run: () => choose(true) },
+      { label: "Use the other one", run: () => choose(false) },
     ];
     return [{ message, ...place, quote: current, fixes }];
   }

@@ -1,7 +1,7 @@
 /**
  * Turns the edits that another program has overwritten into entries of the list of problems.
  *
- * @import { ChangeKind, MarkedText, Offer, OfferedChange } from "../shared/api.js"
+ * @import { ChangeKind, Choice, MarkedText, Offer, OfferedChange } from "../shared/api.js"
  * @import { Entry } from "./problem_entry.js"
  * @import { Editor, Slide } from "./types.js"
  *
@@ -10,6 +10,7 @@
 import { make } from "../shared/make.js";
 import { stored } from "../shared/stored.js";
 import { DECK_KEY } from "./server.js";
+import { toast, toggle } from "./widgets.js";
 
 const STORAGE_KEY = `synod-offers ${DECK_KEY}`;
 
@@ -23,61 +24,64 @@ const SUMMARIES = {
 };
 
 /**
- * The server forgets its offers when it stops. So the browser keeps a copy of the `open` ones, and
- * goes on showing those that are `forgotten`.
- * @type {{ open: Offer[], forgotten: Offer[] }}
+ * The offers that an earlier Synod has left in the browser. Only their words are known.
+ * @type {Offer[]}
  */
-const kept = JSON.parse(stored(STORAGE_KEY, undefined, "localStorage") ?? "null") ??
-  { open: [], forgotten: [] };
-const storeOffers = () => stored(STORAGE_KEY, JSON.stringify(kept), "localStorage");
+let storedOffers = Object.values(JSON.parse(stored(STORAGE_KEY, undefined, "localStorage") || "{}"))
+  .flat();
 
-/** @param {Editor} editor */
-export function keepOffers({ deck }) {
-  deck.follow(() => {
-    if (!deck.outline || deck.outline.overwritten === kept.open) return;
-    const { overwritten, history } = deck.outline;
-    // An offer is about edits, so a server that has made none is a new one.
-    if (!overwritten.length && !history.undo && !history.redo) kept.forgotten.push(...kept.open);
-    kept.open = overwritten;
-    storeOffers();
-  });
-}
+/**
+ * Whether the author takes the editor's version, by the JSON of a choice.
+ * @type {Map<string, boolean>}
+ */
+const answers = new Map();
 
 /** @type {(editor: Editor) => Entry[]} */
 export function describeOffers(editor) {
-  const { deck } = editor;
-  // A later save gives an offer a new id, but an entry that looks the same is not drawn again.
-  /** @type {(file: string, action: "restore_overwritten" | "discard_overwritten") => unknown} */
-  const answer = (file, action) =>
-    deck.edit(() => ({ do: action, id: kept.open.find((it) => it.file === file)?.id ?? 0 }));
-  const open = kept.open.map(({ file, changes }) => ({
-    message: describeLoss({ file, changes }),
-    changes: changes.map((change) => summarize(deck.slides, change)),
-    note: "Putting them back keeps all newer words. If both have changed the same words, " +
-      "you get both versions, with a slash between them.",
-    fixes: [
-      { label: "Put it back", run: () => answer(file, "restore_overwritten") },
-      { label: "Leave it out", run: () => answer(file, "discard_overwritten") },
-    ],
-  }));
-  return [...open, ...kept.forgotten.map((offer) => describeForgottenOffer(editor, offer))];
+  const offers = editor.deck.outline?.overwritten ?? [];
+  return [
+    ...offers.map((offer) => describeOffer(editor, offer)),
+    ...storedOffers.map((offer) => describeStoredOffer(editor, offer)),
+  ];
 }
 
-/** @param {Pick<Offer, "file" | "changes">} offer */
-const describeLoss = ({ file, changes }) =>
-  `Another program has saved \`${file}\` without ${changes.length} of your changes:`;
+/** @type {(editor: Editor, offer: Offer) => Entry} */
+function describeOffer({ deck }, { id, file, changes, choices }) {
+  const putBack = async () => {
+    const keeps_own = choices.flatMap((choice) => answers.get(JSON.stringify(choice)) ?? []);
+    if (keeps_own.length < choices.length) return toast("Choose one of the two versions first.");
+    // What has been typed in the meantime can lead to further choices.
+    if (await deck.edit(() => ({ do: "restore_overwritten", id, keeps_own }))) answers.clear();
+    else deck.refresh();
+  };
+  return {
+    id,
+    message: describeLoss(file, changes.length + choices.length),
+    changes: changes.map((change) => summarize(deck.slides, change)),
+    choices,
+    note: "Putting them back keeps the other changes of that program.",
+    fixes: [
+      { label: "Put it back", run: putBack },
+      { label: "Leave it out", run: () => deck.edit(() => ({ do: "discard_overwritten", id })) },
+    ],
+  };
+}
+
+/** @type {(file: string, count: number) => string} */
+const describeLoss = (file, count) =>
+  `Another program has saved \`${file}\` without ${count} of your changes:`;
 
 /** @type {(editor: Editor, offer: Offer) => Entry} */
-function describeForgottenOffer({ deck }, offer) {
+function describeStoredOffer({ deck }, offer) {
   const dismiss = () => {
-    kept.forgotten = kept.forgotten.filter((other) => other !== offer);
-    storeOffers();
+    storedOffers = storedOffers.filter((other) => other !== offer);
+    stored(STORAGE_KEY, JSON.stringify({ forgotten: storedOffers }), "localStorage");
     deck.changed();
   };
   return {
-    message: describeLoss(offer),
+    message: describeLoss(offer.file, offer.changes.length),
     changes: offer.changes.map((change) => summarize([], change)),
-    note: "Synod has been restarted since, and cannot put them back. Copy what you need.",
+    note: "That was before an upgrade, so Synod cannot put them back. Copy what you need.",
     fixes: [{ label: "Dismiss", run: dismiss }],
   };
 }
@@ -90,11 +94,32 @@ function summarize(slides, { kind, slide, row, texts }) {
   return { summary: SUMMARIES[kind](`“${slide}”${number ? ` (slide ${number})` : ""}`), texts };
 }
 
-/** @param {Change[]} changes */
-export function drawOfferedChanges(changes) {
+/** @type {(changes: Change[], choices?: Choice[]) => HTMLElement} */
+export function drawOfferedChanges(changes, choices = []) {
   const items = changes.map(({ summary, texts }) =>
     make("li", {}, summary, ...texts.map(drawText)));
-  return make("ul", { class: "changes" }, ...items);
+  return make("ul", { class: "changes" }, ...choices.map(drawChoice), ...items);
+}
+
+/** @param {Choice} choice */
+function drawChoice(choice) {
+  const key = JSON.stringify(choice);
+  // The list and the dialog can both show the same choice.
+  const group = `choice-${Math.random()}`;
+  /** @type {(label: string, isOwn: boolean, version: MarkedText) => HTMLElement} */
+  const drawOption = (label, isOwn, version) => {
+    const choose = () => answers.set(key, isOwn);
+    const option = toggle("radio", label, answers.get(key) === isOwn, choose, group);
+    const quote = drawText(version);
+    if (!version.text) quote.append(make("em", {}, "no text"));
+    option.append(quote);
+    return option;
+  };
+  const place = choice.slide === null ? "" : ` on “${choice.slide}”`;
+  const legend = make("legend", {}, `Both have changed the same words${place}. Choose a version:`);
+  const own = drawOption("Mine", true, choice.own);
+  const other = drawOption("The other", false, choice.other);
+  return make("li", {}, make("fieldset", {}, legend, own, other));
 }
 
 /** @param {MarkedText} marked */

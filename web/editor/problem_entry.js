@@ -14,6 +14,8 @@
  * @property {string} [note] what has become of the author's text
  * @property {string} [quote]
  * @property {import("./offers.js").Change[]} [changes] what *Put it back* would do
+ * @property {import("../shared/api.js").Choice[]} [choices] where it needs the author's decision
+ * @property {number} [id] that of an offer, so that the buttons are drawn again when it changes
  * @property {string} [details]
  * @property {boolean} [isWarning]
  * @property {Slide} [slide]

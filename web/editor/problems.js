@@ -9,7 +9,7 @@
 import { make } from "../shared/make.js";
 import { isDismissed } from "./dismissed_hints.js";
 import { describeDraft } from "./draft_problems.js";
-import { describeOffers, drawOfferedChanges, keepOffers } from "./offers.js";
+import { describeOffers, drawOfferedChanges } from "./offers.js";
 import { deduplicate, describeProblem } from "./problem_entry.js";
 import { IN_STUDIO } from "./server.js";
 import { nameOf } from "./strip.js";
@@ -59,7 +59,6 @@ export function makeProblemList(editor, isShown, onFix) {
 /** Shows refused drafts once their author pauses. @param {Editor} editor */
 export function startProblems(editor) {
   const { deck, drafts } = editor;
-  keepOffers(editor);
 
   let timer = 0;
   deck.follow(() => {
@@ -151,7 +150,7 @@ function drawEntry(editor, entry, onFix) {
 
   item.append(make("p", { class: "message" }, ...toSentence(message)));
   if (quote !== undefined) item.append(make("pre", {}, quote));
-  if (entry.changes) item.append(drawOfferedChanges(entry.changes));
+  if (entry.changes) item.append(drawOfferedChanges(entry.changes, entry.choices));
   if (remedy) item.append(make("p", { class: "remedy" }, ...toSentence(remedy)));
   if (note) item.append(hint(note));
 

@@ -36,13 +36,16 @@ export function rebase(before, typed, current) {
  * @type {(draft: Draft, requests: { text: string, sent?: string },
  *   conflict: Extract<EditError, { kind: "conflict" }>) => Partial<Draft> | undefined}
  */
-export function resolveConflict(draft, { text, sent }, { current, merged, needs_choice }) {
+export function resolveConflict(draft, { text, sent }, conflict) {
+  const { current, merged, merged_with_other, needs_choice } = conflict;
   // The other version is the author's own if an undo was under way, or a response was missed.
   if (draft.shownAtUndo !== undefined) {
     return { before: current, text: rebase(draft.shownAtUndo, draft.text, current) };
   }
   if (current.trim() === sent?.trim()) return { before: current };
-  if ((needs_choice && !draft.keepsBoth) || merged === null) return undefined;
+  if (needs_choice && draft.choice?.current !== current) return undefined;
+  const chosen = draft.choice?.isOwn === false ? merged_with_other : merged;
+  if (chosen === null) return undefined;
   // If more has been typed since, the server has to merge that, too.
-  return draft.text === text ? { before: current, text: merged, keepsBoth: false } : {};
+  return draft.text === text ? { before: current, text: chosen, choice: undefined } : {};
 }

@@ -38,7 +38,8 @@
  * @property {string[][]} [remove] the keys that its author has agreed to remove for it
  * @property {string[]} [accept] the scenes whose stories its author has accepted for it
  * @property {EditError} [error] why it was refused
- * @property {boolean} [keepsBoth] whether its author wants both versions of the same words
+ * @property {{ current: string, isOwn: boolean }} [choice] whose version of the same words its
+ *   author wants, having seen this other text
  * @property {boolean} [needsConsent] whether it is saved only if its author says so
  * @property {number} typedAt
  * @property {string} group the edits with which it is undone

@@ -165,6 +165,23 @@ name: string,
 action: SlideAction, };
 
 /**
+ * Two versions of a cell, or of some lines of another file.
+ */
+export type Choice = {
+/**
+ * The first line of the slide's heading or text.
+ */
+slide: string | null,
+/**
+ * The version with the editor's words, which are marked.
+ */
+own: MarkedText,
+/**
+ * The version with those of the other program.
+ */
+other: MarkedText, };
+
+/**
  * A change of the text, in the form that CodeMirror applies.
  */
 export type CodeChange = {
@@ -343,9 +360,14 @@ export type EditError = { "kind": "conflict",
  */
 current: string,
 /**
- * A text that has both changes, unless the value is no text.
+ * A text that has both changes, unless the value is no text. Where both have changed the
+ * same words, it has the author's.
  */
 merged: string | null,
+/**
+ * The same with their words in those places.
+ */
+merged_with_other: string | null,
 /**
  * Whether both have changed the same words, so that the author has to choose.
  */
@@ -379,7 +401,11 @@ remove?: Array<Array<string>>,
 /**
  * The scenes whose stories are still true after an edit, although it alters their `changes`.
  */
-accept?: Array<string>, } & ({ "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "violation", page: string, } | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "rename_protocol" } & RenameProtocolRequest | { "do": "copy_protocol" } & CopyProtocolRequest | { "do": "delete_protocol" } & DeleteProtocolRequest | { "do": "leave_out" } & LeaveOutRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "import_pdf", document: PdfDocument, } | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "accept_story" } & AcceptStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "restore_overwritten", id: number, } | { "do": "discard_overwritten", id: number, } | { "do": "search", is_on: boolean, });
+accept?: Array<string>, } & ({ "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "violation", page: string, } | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "rename_protocol" } & RenameProtocolRequest | { "do": "copy_protocol" } & CopyProtocolRequest | { "do": "delete_protocol" } & DeleteProtocolRequest | { "do": "leave_out" } & LeaveOutRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "import_pdf", document: PdfDocument, } | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "accept_story" } & AcceptStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "restore_overwritten", id: number,
+/**
+ * For each choice of the offer, whether the author takes the editor's version.
+ */
+keeps_own: Array<boolean>, } | { "do": "discard_overwritten", id: number, } | { "do": "search", is_on: boolean, });
 
 /**
  * The errors of a build as text, for display on a page.
@@ -959,7 +985,11 @@ search: SearchStatus,
 /**
  * The deck's own scripts and templates, which the editor does not use.
  */
-own_templates: Array<string>, };
+own_templates: Array<string>,
+/**
+ * The files in which another program has overwritten edits.
+ */
+overwritten: Array<string>, };
 
 /**
  * A part of a [`MarkedText`], in UTF-16 units as scripts count them.
@@ -996,7 +1026,7 @@ marks: Array<Mark>, };
  */
 export type Offer = {
 /**
- * Identifies it in requests, until the next save of another program.
+ * Identifies it in requests. It changes with what is offered.
  */
 id: number,
 /**
@@ -1004,9 +1034,13 @@ id: number,
  */
 file: string,
 /**
- * What putting the edits back would change; at least one.
+ * What putting the edits back would change in any case.
  */
-changes: Array<OfferedChange>, };
+changes: Array<OfferedChange>,
+/**
+ * The places where both have changed the same words.
+ */
+choices: Array<Choice>, };
 
 /**
  * A change to one slide, or to some lines of another file.
@@ -1419,7 +1453,11 @@ candidates: Array<string>, };
 /**
  * A request from the editor. A `page` is a path such as `intro.html` or `de/intro.html`.
  */
-export type Request = { "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "violation", page: string, } | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "rename_protocol" } & RenameProtocolRequest | { "do": "copy_protocol" } & CopyProtocolRequest | { "do": "delete_protocol" } & DeleteProtocolRequest | { "do": "leave_out" } & LeaveOutRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "import_pdf", document: PdfDocument, } | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "accept_story" } & AcceptStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "restore_overwritten", id: number, } | { "do": "discard_overwritten", id: number, } | { "do": "search", is_on: boolean, };
+export type Request = { "do": "outline" } | { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "violation", page: string, } | { "do": "form", scene: string, } | { "do": "story", page: string, } | { "do": "image", file: string, } | { "do": "reference" } | { "do": "set_cell" } & SetCellRequest | { "do": "set_setting" } & SetSettingRequest | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "rename_role" } & RenameRoleRequest | { "do": "rename_protocol" } & RenameProtocolRequest | { "do": "copy_protocol" } & CopyProtocolRequest | { "do": "delete_protocol" } & DeleteProtocolRequest | { "do": "leave_out" } & LeaveOutRequest | { "do": "set_animation" } & Animation | { "do": "add_image" } & AddImageRequest | { "do": "import_pdf", document: PdfDocument, } | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_keys" } & SetKeysRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "accept_story" } & AcceptStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "restore_overwritten", id: number,
+/**
+ * For each choice of the offer, whether the author takes the editor's version.
+ */
+keeps_own: Array<boolean>, } | { "do": "discard_overwritten", id: number, } | { "do": "search", is_on: boolean, };
 
 /**
  * The response to a request from the editor.

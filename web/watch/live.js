@@ -19,6 +19,8 @@ const CLOSED = "synod-warnings";
 let last;
 /** @type {HTMLElement | null} */
 let overlay = null;
+/** The notice about overwritten edits. @type {HTMLElement | null} */
+let notice = null;
 /** The pages before a slide was added. @type {string[] | undefined} */
 let known;
 
@@ -143,24 +145,55 @@ const note = (warnings) => {
   return box;
 };
 
+/** The editor takes no part in the transitions between slides. */
+const openEditor = () => {
+  addEventListener("pageswap", (/** @type {any} */ event) =>
+    event.viewTransition?.skipTransition());
+  location.assign(new URL(`.editor#${page}`, server));
+};
+
+/**
+ * Says that edits have been overwritten. It quotes none, because they may be notes.
+ * @param {string[]} files
+ */
+const drawNotice = (files) => {
+  const box = document.createElement("div");
+  box.id = "synod-overwritten";
+  box.setAttribute("role", "alert");
+  box.style.cssText = `${LOOK} inset: 2.25rem 0 auto auto; max-width: min(100%, 26rem);
+    padding: .5rem .75rem; border-bottom: 3px solid #e8b34b`;
+  const text = document.createElement("div");
+  text.style.marginBottom = ".5rem";
+  const names = files.join(" and ");
+  text.textContent = `Another program has overwritten changes that you made to ${names}.`;
+  const close = button("Close", () => box.remove());
+  box.append(text, button("Show them in the editor", openEditor), " ", close);
+  return box;
+};
+
 /** Keeps the messages from an audience. An author in full screen still has to see mistakes. */
 const hideFromAudience = () => {
   const isAudience = !!document.querySelector("[data-window=audience] [name=synod-talk]");
   const isFull = !!document.fullscreenElement || matchMedia("(display-mode: fullscreen)").matches;
   if (overlay) overlay.hidden = isAudience || (isFull && !last?.errors);
+  if (notice) notice.hidden = isAudience || isFull;
 };
 for (const type of ["fullscreenchange", "resize", "message"]) {
   addEventListener(type, hideFromAudience);
 }
 
 /** @param {LiveStatus} status */
-const show = ({ errors, scene, warnings }) => {
+const show = ({ errors, scene, warnings, overwritten }) => {
   overlay?.remove();
-  overlay = null;
+  notice?.remove();
+  overlay = notice = null;
   if (isInside()) return;
   if (errors) overlay = alarm(errors, scene);
   else if (warnings && stored(CLOSED) !== warnings) overlay = note(warnings);
+  if (overwritten.length) notice = drawNotice(overwritten);
   hideFromAudience();
+  // Open warnings cover the notice, and not the other way round.
+  if (notice) document.body.append(notice);
   if (overlay) document.body.append(overlay);
 };
 
@@ -237,13 +270,7 @@ const offerEdit = () => {
   button.style.fontSize = "var(--unit, inherit)";
   menu?.before(button);
 
-  const begin = () => {
-    // The editor takes no part in the transitions between slides.
-    addEventListener("pageswap", (/** @type {any} */ event) =>
-      event.viewTransition?.skipTransition());
-    location.assign(new URL(`.editor#${page}`, server));
-  };
-  button.addEventListener("click", begin);
+  button.addEventListener("click", openEditor);
   // Where nobody can edit, this key shows the steps.
   addEventListener("keydown", (event) => {
     const { key, code, ctrlKey, metaKey, altKey } = event;
@@ -253,7 +280,7 @@ const offerEdit = () => {
     const isE = /^[a-z]$/i.test(key) ? key.toLowerCase() === "e" : code === "KeyE";
     if (!isE || types || ctrlKey || metaKey || altKey) return;
     event.stopImmediatePropagation();
-    begin();
+    openEditor();
   }, true);
 };
 if (editable !== undefined && !isInside()) offerEdit();

@@ -159,15 +159,21 @@ pub async fn overwritten_text_is_offered_back(browser: &mut Browser) {
     assert_eq!(read_saved(editor, &watched, "slides.tsv").await, both);
     editor.wait_for_text(".checks", "All checks pass").await;
 
-    // A new server knows no offer, so the page keeps its words.
-    watched.save_file("slides.tsv", &theirs);
-    editor.wait_for_text(".problem ins", "two servers").await;
+    // The offer outlasts the server, and the slide shows it, too.
+    editor.replace_text(TEXT, "Query two servers").await;
+    assert_saved(editor, &watched, "slides.tsv", "Query two servers").await;
     watched.stop();
+    watched.save_file("slides.tsv", &both.replace("Ask", "Call"));
     watched.restart();
-    editor.reload().await;
-    editor.wait_for_text(PROBLEMS, "Copy what you need").await;
-    editor.wait_for_text(".problem ins", "two servers").await;
-    editor.click_control("Dismiss").await;
+    browser.open(&watched.page_url("2.html")).await;
+    browser.click("#synod-overwritten button").await;
+    let editor = Editor::attach(browser).await;
+    editor
+        .wait_for_text(".problem legend", "Choose a version")
+        .await;
+    editor.click_on(".problem label:last-of-type input").await;
+    editor.click_control("Put it back").await;
+    assert_saved(editor, &watched, "slides.tsv", "Call two servers").await;
     editor.wait_for_text(".checks", "All checks pass").await;
     close_editor(editor, &watched).await;
     // Browsers log the requests that have failed.
@@ -175,21 +181,21 @@ pub async fn overwritten_text_is_offered_back(browser: &mut Browser) {
 }
 
 /// The conflict first appears for a part of what is typed.
-pub async fn keeping_both_versions_keeps_every_word(browser: &mut Browser) {
-    let mut watched = watch_text_deck(&[("Reads", "Ask"), ("Writes", "Tell")]);
+pub async fn choosing_a_version_keeps_the_other_words(browser: &mut Browser) {
+    let mut watched = watch_text_deck(&[("Reads", "Ask it now"), ("Writes", "Tell")]);
     let editor = open_editor(browser, &watched, 2).await;
     editor.wait_until_settled().await;
     watched.stop();
-    editor.replace_text(TEXT, "Query").await;
+    editor.replace_text(TEXT, "Query it now").await;
     editor.wait_for_text(PROBLEMS, "Synod is not running").await;
-    editor.type_text(" two servers").await;
+    editor.type_text(" or never").await;
     watched.save_file(
         "slides.tsv",
-        &make_table(&[("Reads", "Call"), ("Writes", "Tell")]),
+        &make_table(&[("Reads", "Call it now"), ("Writes", "Tell")]),
     );
     watched.restart();
-    editor.click_control("Keep both").await;
-    assert_saved(editor, &watched, "slides.tsv", "Query two servers / Call").await;
+    editor.click_control("Use the other").await;
+    assert_saved(editor, &watched, "slides.tsv", "Call it now or never").await;
     close_editor(editor, &watched).await;
     browser.take_errors().await;
 }

@@ -45,7 +45,7 @@ in_engine! { chromium, CHROMIUM:
     drafts::changes_from_elsewhere_lose_no_text,
     drafts::overwritten_text_is_offered_back,
     drafts::typing_goes_on_among_changes_from_elsewhere,
-    drafts::keeping_both_versions_keeps_every_word,
+    drafts::choosing_a_version_keeps_the_other_words,
     drafts::slides_keep_their_pages_while_the_deck_has_errors,
     drafts::typing_ends_with_its_slide,
     drafts::typing_follows_its_sentence,

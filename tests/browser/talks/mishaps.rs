@@ -6,6 +6,7 @@ use crate::studio::host::Website;
 use crate::talks::windows::open_presenter;
 use fantoccini::key::Key;
 use fantoccini::wd::WindowHandle;
+use serde_json::json;
 use std::path::PathBuf;
 use support::browser::decks::{build_test_deck, file_url};
 use support::browser::engine::Browser;
@@ -237,11 +238,19 @@ pub async fn warnings_stay_off_the_projector(browser: &mut Browser) {
         ("deck.toml", "title = \"A deck\"\n"),
         ("slides.tsv", &slides),
     ]);
-    let is_hidden = "document.querySelector('#synod-warnings').hidden";
+    let edit = json!({ "do": "set_setting", "key": "title", "before": "A deck", "text": "Mine" });
+    watched.send_request(&edit);
+    watched.save_file("deck.toml", "title = \"A deck\"\n");
+
+    let count = |state| {
+        format!(
+            "document.querySelectorAll(':is(#synod-warnings, #synod-overwritten){state}').length === 2"
+        )
+    };
     browser.open(&watched.page_url("present.html")).await;
-    browser.wait_for(is_hidden).await;
+    browser.wait_for(&count("[hidden]")).await;
     switch_to(browser, &open_presenter(browser).await).await;
-    browser.wait_for(&format!("!{is_hidden}")).await;
+    browser.wait_for(&count(":not([hidden])")).await;
 }
 
 /// A French keyboard needs Shift for the full stop and for digits.

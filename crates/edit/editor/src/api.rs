@@ -139,7 +139,12 @@ pub enum Request {
     /// Applies the last undone edit again.
     Redo,
     /// Puts back the edits of a file that another program has overwritten.
-    RestoreOverwritten { id: u32 },
+    RestoreOverwritten {
+        id: u32,
+        /// For each choice of the offer, whether the author takes the editor's version.
+        #[serde(default)]
+        keeps_own: Vec<bool>,
+    },
     /// Stops offering them.
     DiscardOverwritten { id: u32 },
     /// Stops the searches, or starts them again.

@@ -11,8 +11,11 @@ pub enum EditError {
     Conflict {
         /// Their version.
         current: String,
-        /// A text that has both changes, unless the value is no text.
+        /// A text that has both changes, unless the value is no text. Where both have changed the
+        /// same words, it has the author's.
         merged: Option<String>,
+        /// The same with their words in those places.
+        merged_with_other: Option<String>,
         /// Whether both have changed the same words, so that the author has to choose.
         needs_choice: bool,
     },
@@ -85,6 +88,7 @@ impl EditError {
         EditError::Conflict {
             current,
             merged: None,
+            merged_with_other: None,
             needs_choice: true,
         }
     }

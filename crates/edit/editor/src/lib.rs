@@ -70,6 +70,7 @@ pub mod transaction;
 mod validate;
 
 use crate::history::History;
+use crate::history::edit_log::EditLog;
 use crate::parsed::ParseCache;
 use crate::rebuild::{Build, Rebuilder, SearchJob, SearchOutcome};
 use crate::slide_tracker::SlideTracker;
@@ -131,9 +132,20 @@ impl Workspace {
         {
             self.parsed.clear();
             self.history
+                .log
                 .record_outside_change(&old.content, &inputs.content);
         }
         self.inputs = inputs;
+    }
+
+    /// Returns the recent edits and the open offers, which a host can store.
+    pub fn edit_log(&self) -> &EditLog {
+        &self.history.log
+    }
+
+    /// Goes on with a stored log. This has to come before the first [`Workspace::set_inputs`].
+    pub fn set_edit_log(&mut self, log: EditLog) {
+        self.history.log = log;
     }
 
     /// Returns the undo history, of which a host can cheaply keep a copy.

@@ -68,6 +68,8 @@ pub struct LiveStatus {
     pub search: SearchStatus,
     /// The deck's own scripts and templates, which the editor does not use.
     pub own_templates: Vec<String>,
+    /// The files in which another program has overwritten edits.
+    pub overwritten: Vec<String>,
 }
 
 /// The pages that are being served, with the errors of any later build. Cheap to clone.
@@ -207,7 +209,7 @@ impl LiveDeck {
         self.own_templates().next().is_some()
     }
 
-    /// Returns the event for open pages.
+    /// Returns the event for open pages. Offers do not depend on a build, so the host adds those.
     pub fn status(&self) -> LiveStatus {
         let pages = self.pages.iter();
         let pages = pages.map(|(name, page)| (name.clone(), page.hash.clone()));
@@ -225,6 +227,7 @@ impl LiveDeck {
             problems: errors.problems,
             search: self.search.clone(),
             own_templates: self.own_templates().cloned().collect(),
+            overwritten: Vec::new(),
         }
     }
 

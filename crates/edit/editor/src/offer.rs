@@ -1,35 +1,53 @@
-//! Turns a file, and the same with its overwritten edits, into a list of what *Put it back* does.
+//! Turns a file, and the same with its overwritten edits, into a list of what *Put it back* does,
+//! and of the places where the author has to choose between two versions.
 
+use crate::merge::Document;
 use crate::merge::match_rows::{Row, list_destinations, list_moved_rows, match_rows};
-use crate::merge::text::find_differences;
-use crate::merge::{FileMerger, decode};
+use crate::merge::text::{Merged, find_differences};
 use deck::columns::SlideColumn;
 use markup::markdown::br_tags_to_newlines;
 use serde::Serialize;
 use similar::{Algorithm, DiffTag, capture_diff_slices};
 use std::collections::BTreeSet;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
 /// The edits of one file that another program has overwritten.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Offer {
-    /// Identifies it in requests, until the next save of another program.
+    /// Identifies it in requests. It changes with what is offered.
     pub id: u32,
     /// The name of the file.
     pub file: String,
-    /// What putting the edits back would change; at least one.
+    /// What putting the edits back would change in any case.
     pub changes: Vec<OfferedChange>,
+    /// The places where both have changed the same words.
+    pub choices: Vec<Choice>,
+}
+
+/// Two versions of a cell, or of some lines of another file.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Choice {
+    /// The first line of the slide's heading or text.
+    pub slide: Option<String>,
+    /// The version with the editor's words, which are marked.
+    pub own: MarkedText,
+    /// The version with those of the other program.
+    pub other: MarkedText,
 }
 
 /// What the author does with an [`Offer`].
-#[derive(Clone, Copy)]
 pub(crate) enum Answer {
-    PutBack,
+    /// Has, for each choice, whether the author takes the editor's version.
+    PutBack {
+        keeps_own: Vec<bool>,
+    },
     LeaveOut,
 }
 
 /// A change to one slide, or to some lines of another file.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, Hash, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct OfferedChange {
     /// What happens.
@@ -43,7 +61,7 @@ pub struct OfferedChange {
 }
 
 /// What happens to a slide.
-#[derive(Clone, Copy, Debug, Serialize)]
+#[derive(Clone, Copy, Debug, Hash, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum ChangeKind {
@@ -60,7 +78,7 @@ pub enum ChangeKind {
 }
 
 /// A text with the words of both versions.
-#[derive(Debug, Default, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MarkedText {
     /// The words, with line breaks instead of `<br>`.
@@ -70,7 +88,7 @@ pub struct MarkedText {
 }
 
 /// A part of a [`MarkedText`], in UTF-16 units as scripts count them.
-#[derive(Debug, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Mark {
     /// Where it begins.
@@ -81,25 +99,86 @@ pub struct Mark {
     pub is_added: bool,
 }
 
-/// Lists the differences between the `current` and the `restored` version of a file.
-pub(crate) fn describe_changes(
-    merger: &FileMerger<'_>,
-    current: &[u8],
-    restored: &[u8],
-) -> Vec<OfferedChange> {
-    if let Some(mut restored) = merger.read_grid(restored) {
-        let current = merger.read_grid(current);
-        if let Some(current) = &current {
-            restored.adopt_column_names(current);
+/// Compares the `current` and the `restored` version of a file. Returns `None` if they are the same.
+pub(crate) fn describe_offer(
+    file: &str,
+    current: &Document,
+    restored: &Merged<Document>,
+) -> Option<Offer> {
+    let changes = match (current, &restored.other) {
+        (Document::Table(current), Document::Table(restored)) => {
+            let mut current = current.clone();
+            for (old, new) in current.find_renamed_columns(restored) {
+                current.rename_column(&old, &new);
+            }
+            describe_rows(&current.rows, &restored.rows)
         }
-        return describe_rows(
-            &current.map_or(Vec::new(), |grid| grid.rows),
-            &restored.rows,
-        );
+        (current, restored) => describe_lines(current.as_text()?, restored.as_text()?),
+    };
+    let mut choices = Vec::new();
+    resolve_choices(restored, &mut |slide, own, other| {
+        let [own, other] = [own, other].map(br_tags_to_newlines);
+        choices.push(Choice {
+            slide,
+            own: mark_own_words(&own, &other),
+            other: mark_own_words(&other, &own),
+        });
+        false
+    });
+
+    let hash = BuildHasherDefault::<DefaultHasher>::default().hash_one((file, &changes, &choices));
+    (!changes.is_empty() || !choices.is_empty()).then(|| Offer {
+        id: hash as u32,
+        file: file.to_string(),
+        changes,
+        choices,
+    })
+}
+
+/// Returns the restored file with the author's answers to the choices of its [`Offer`].
+pub(crate) fn apply_choices(restored: &Merged<Document>, keeps_own: &[bool]) -> Document {
+    let mut answers = keeps_own.iter();
+    resolve_choices(restored, &mut |_, _, _| answers.next() == Some(&true))
+}
+
+/// Gets the name of a slide, the editor's version and the other one. Returns whether to take the first.
+type KeepsOwn<'a> = dyn FnMut(Option<String>, &str, &str) -> bool + 'a;
+
+/// Makes one result from the two of a merge, by asking about each cell or passage that differs.
+fn resolve_choices(restored: &Merged<Document>, keeps_own: &mut KeepsOwn<'_>) -> Document {
+    if let (Document::Table(own), Document::Table(other)) = (&restored.own, &restored.other) {
+        let mut grid = other.clone();
+        for (row, (own, other)) in own.rows.iter().zip(&other.rows).enumerate() {
+            let columns: BTreeSet<&String> = own.keys().chain(other.keys()).collect();
+            for column in columns {
+                let [own_text, other_text] =
+                    [own, other].map(|row| row.get(column).map_or("", String::as_str));
+                if own_text != other_text
+                    && keeps_own(Some(name_slide(other)), own_text, other_text)
+                {
+                    grid.set_cell(row, column.clone(), own_text.to_string());
+                }
+            }
+        }
+        return Document::Table(grid);
     }
 
-    let [current, restored] = [current, restored].map(|file| decode(file).unwrap_or_default());
-    let [old_lines, new_lines] = [&current, &restored].map(|text| Vec::from_iter(text.lines()));
+    let [own, other] = [&restored.own, &restored.other]
+        .map(|text| Vec::from_iter(text.as_text().unwrap_or_default().split_inclusive('\n')));
+    let mut text = String::new();
+    for passage in capture_diff_slices(Algorithm::Myers, &own, &other) {
+        let (own, other) = (
+            own[passage.old_range()].concat(),
+            other[passage.new_range()].concat(),
+        );
+        let is_own = own != other && keeps_own(None, own.trim_end(), other.trim_end());
+        text += if is_own { &own } else { &other };
+    }
+    Document::Text(text)
+}
+
+fn describe_lines(current: &str, restored: &str) -> Vec<OfferedChange> {
+    let [old_lines, new_lines] = [current, restored].map(|text| Vec::from_iter(text.lines()));
     let passages = capture_diff_slices(Algorithm::Myers, &old_lines, &new_lines).into_iter();
     let passages = passages.filter(|passage| passage.tag() != DiffTag::Equal);
     let changes = passages.map(|passage| {
@@ -193,6 +272,15 @@ fn mark_cells(old: &Row, new: &Row) -> Vec<MarkedText> {
 }
 
 fn mark_words(old: &str, new: &str) -> MarkedText {
+    mark_differences(old, new, true)
+}
+
+/// Returns `text`, and marks the words that the `other` one lacks.
+fn mark_own_words(text: &str, other: &str) -> MarkedText {
+    mark_differences(other, text, false)
+}
+
+fn mark_differences(old: &str, new: &str, shows_removed: bool) -> MarkedText {
     // With a space before it, the first word equals the same word elsewhere.
     let [old, new] = [old, new].map(|text| format!(" {text}"));
     let mut marked = MarkedText::default();
@@ -200,7 +288,9 @@ fn mark_words(old: &str, new: &str) -> MarkedText {
     for difference in find_differences(&old, &new) {
         marked.push(&old[end..difference.range.start], None);
         end = difference.range.end;
-        marked.push(&old[difference.range], Some(false));
+        if shows_removed {
+            marked.push(&old[difference.range], Some(false));
+        }
         marked.push(difference.text, Some(true));
     }
     marked.push(&old[end..], None);

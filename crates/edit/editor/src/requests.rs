@@ -211,11 +211,11 @@ impl Workspace {
 
             Request::Undo => self.undo(context)?,
             Request::Redo => self.redo(context)?,
-            Request::RestoreOverwritten { id } => {
-                self.answer_offer(id, Answer::PutBack, context)?
+            Request::RestoreOverwritten { id, keeps_own } => {
+                self.answer_offer(id, &Answer::PutBack { keeps_own }, context)?
             }
             Request::DiscardOverwritten { id } => {
-                self.answer_offer(id, Answer::LeaveOut, context)?
+                self.answer_offer(id, &Answer::LeaveOut, context)?
             }
             Request::Search { is_on } => {
                 self.rebuilder.set_searching(is_on);
@@ -332,7 +332,7 @@ impl Workspace {
     fn answer_offer(
         &mut self,
         id: u32,
-        answer: Answer,
+        answer: &Answer,
         context: &mut Context<'_, '_>,
     ) -> Result<Response, EditError> {
         let saved = (self.history).answer_offer(id, answer, &mut self.inputs, context.write)?;
@@ -351,7 +351,7 @@ impl Workspace {
     fn outline(&mut self, language: Option<&str>) -> Outline {
         let deck = self.parsed.get_or_parse(&mut self.inputs, language);
         let ids = self.slides.track_all(deck);
-        let overwritten = self.history.list_offers(&self.inputs.content);
+        let overwritten = self.history.log.list_offers(&self.inputs.content);
         build_outline(&self.inputs, deck, ids, self.history.status(), overwritten)
     }
 

@@ -52,14 +52,18 @@ impl SlideTracker {
         self.anchors.is_empty()
     }
 
-    /// Looks all slides up in the next version of the deck, in its own language.
+    /// Looks all slides up in a version of the deck that another program has saved.
     pub fn update(&mut self, deck: &ParsedDeck) {
+        self.follow_rows(deck, match_rows);
+    }
+
+    fn follow_rows(&mut self, deck: &ParsedDeck, find: fn(&[Row], &[Row]) -> Vec<Option<usize>>) {
         let rows = identifying_rows(deck);
         if rows == self.rows {
             return;
         }
 
-        let sources = match_rows(&self.rows, &rows);
+        let sources = find(&self.rows, &rows);
         let destinations = list_destinations(&sources, self.rows.len());
         let mut added: Vec<usize> = (0..rows.len())
             .filter(|index| sources[*index].is_none())
@@ -106,8 +110,9 @@ impl SlideTracker {
     }
 
     /// Returns the identifiers of all rows of the table, in order, and follows them from now on.
+    /// Whatever has changed since the last update is the editor's work.
     pub fn track_all(&mut self, deck: &ParsedDeck) -> Vec<SlideId> {
-        self.update(deck);
+        self.follow_rows(deck, match_edited_rows);
         let ids_by_index: BTreeMap<usize, SlideId> = self
             .anchors
             .iter()
@@ -196,6 +201,18 @@ impl SlideAnchor {
         self.index = index;
         self.is_detached = false;
     }
+}
+
+/// An edit never puts one slide in the place of another, but it may replace every word of a slide.
+fn match_edited_rows(old: &[Row], new: &[Row]) -> Vec<Option<usize>> {
+    let mut sources = match_rows(old, new);
+    if old.len() == new.len() {
+        let destinations = list_destinations(&sources, old.len());
+        for index in (0..old.len()).filter(|index| destinations[*index].is_none()) {
+            sources[index].get_or_insert(index);
+        }
+    }
+    sources
 }
 
 fn identifying_rows(deck: &ParsedDeck) -> Arc<[Row]> {

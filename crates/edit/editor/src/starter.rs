@@ -8,6 +8,7 @@
 //! | Paxos | `content/` | `paxos=content` | `paxos/content/` |
 //! | any other | `lessons/NAME/` | `lessons/NAME` | `NAME/content/` |
 
+use crate::history::edit_log;
 use crate::parsed::ParsedDeck;
 use crate::slice::{self};
 use deck::settings::{self, Settings};
@@ -333,7 +334,9 @@ fn list_embedded_files(root: &'static Dir<'static>) -> Vec<(String, &'static [u8
     let mut files = Vec::new();
     let mut folders = vec![root];
     while let Some(folder) = folders.pop() {
-        folders.extend(folder.dirs());
+        // Whoever has compiled the program may have edited a lesson before.
+        let subfolders = folder.dirs();
+        folders.extend(subfolders.filter(|inner| !inner.path().ends_with(edit_log::FOLDER)));
         // macOS leaves this file in the folders of a checkout.
         for file in folder
             .files()

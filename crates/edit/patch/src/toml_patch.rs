@@ -40,6 +40,11 @@ pub fn find_toml_keys(source: &Arc<Source>) -> Vec<KeyedString> {
     found
 }
 
+/// Returns whether a text is TOML without errors.
+pub fn is_valid_toml(text: &str) -> bool {
+    DeTable::parse(text).is_ok()
+}
+
 /// Serializes a key, with quotation marks if it needs them.
 pub fn format_key(name: &str) -> String {
     toml_edit::Key::new(name).to_string()

@@ -8,6 +8,7 @@ mod export;
 mod folder_watcher;
 pub mod save;
 pub mod serve;
+mod stored_edits;
 mod written;
 
 use crate::cli::arguments::{Options, WatchOptions};
@@ -23,6 +24,7 @@ use crate::cli::edit::search_thread::SearchThread;
 use crate::cli::edit::watch::folder_watcher::{FolderWatcher, WatchEvent};
 use crate::cli::edit::watch::save::EditorRequest;
 use crate::cli::edit::watch::serve::Server;
+use crate::cli::edit::watch::stored_edits::StoredEdits;
 use crate::cli::edit::watch::written::WrittenFiles;
 use crate::cli::export::previews;
 use crate::cli::failure::Failure;
@@ -85,12 +87,18 @@ pub fn watch_and_serve_with_callback(
     )?;
     let address = format!("http://127.0.0.1:{}/", server.port);
 
+    let (stored_edits, edit_log) = StoredEdits::open(options);
+    let mut workspace = Workspace::new(lessons);
+    workspace.set_edit_log(edit_log);
+
     let mut watch = Watch {
         options,
         writes_notes: watch_options.notes,
         has_reported_notes: false,
         trace_deck,
-        workspace: Workspace::new(lessons),
+        workspace,
+        stored_edits,
+        reported_offers: Vec::new(),
         search_thread: SearchThread::default(),
         server,
         event_sender,
@@ -145,6 +153,9 @@ struct Watch<'a> {
     /// The generator of the deck, if it shows a trace.
     trace_deck: Option<TraceDeck>,
     workspace: Workspace,
+    stored_edits: StoredEdits,
+    /// The offers that the terminal has reported, and that are still open.
+    reported_offers: Vec<u32>,
     search_thread: SearchThread,
     server: Server,
     event_sender: Sender<WatchEvent>,
@@ -205,6 +216,7 @@ impl Watch<'_> {
 
         let read = self.read_inputs_once_fully_written("");
         let read = read.map(|inputs| self.workspace.set_inputs(inputs));
+        self.store_and_report_offers();
         let has_changed = self.last_read.as_ref() != Some(&read)
             || read.is_ok() && self.workspace.needs_rebuild();
         self.last_read = Some(read);
@@ -267,10 +279,33 @@ impl Watch<'_> {
                 Err(message) => (EditError::from_message(message).into(), false),
             }
         });
+        self.store_and_report_offers();
         let _ = reply.send(response);
         if has_changed {
             self.rebuild_if_changed();
         }
+    }
+
+    /// Stores the recent edits, and tells the author if another program has overwritten some. The
+    /// message quotes no text, because others may see the screen.
+    fn store_and_report_offers(&mut self) {
+        let log = self.workspace.edit_log();
+        self.stored_edits.save(log);
+
+        let offers = log.list_offers(&self.workspace.inputs().content);
+        for offer in offers
+            .iter()
+            .filter(|offer| !self.reported_offers.contains(&offer.id))
+        {
+            let file = escape_for_terminal(&offer.file);
+            eprint_styled(&format!(
+                "warning: another program has overwritten changes that you made to `{file}` in the \
+                 editor; click Edit on any slide to put them back or leave them out\n"
+            ));
+        }
+        self.reported_offers = offers.iter().map(|offer| offer.id).collect();
+        let files = offers.into_iter().map(|offer| offer.file);
+        self.server.set_overwritten_files(files.collect());
     }
 
     /// Reads the deck, with any images that a `request` of the editor mentions. Waits a little if a

@@ -15,7 +15,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use editor::live::{self, EDITOR_PAGE, EDITOR_SCRIPTS, LiveDeck};
+use editor::live::{self, EDITOR_PAGE, EDITOR_SCRIPTS, LiveDeck, LiveStatus};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use sha2::{Digest, Sha256};
 use std::fmt::Display;
@@ -79,6 +79,8 @@ impl OpenSlides {
 /// A running server.
 pub struct Server {
     deck: watch::Sender<Arc<LiveDeck>>,
+    /// The files in which another program has overwritten edits.
+    overwritten: watch::Sender<Vec<String>>,
     open: OpenSlides,
     /// The port that it listens on.
     pub port: u16,
@@ -93,9 +95,11 @@ impl Server {
         event_sender: Sender<WatchEvent>,
     ) -> Result<Server, Failure> {
         let (deck, deck_updates) = watch::channel(Arc::new(LiveDeck::default()));
+        let overwritten = watch::Sender::default();
         let open = OpenSlides::default();
         let state = ServerState {
             deck_updates,
+            overwritten: overwritten.subscribe(),
             open: open.clone(),
             token: generate_token()?,
             deck_key: identify_deck(content),
@@ -104,12 +108,25 @@ impl Server {
         let port = spawn_server(port, build_router(state), move || {
             let _ = event_sender.send(WatchEvent::Stop);
         })?;
-        Ok(Server { deck, open, port })
+        Ok(Server {
+            deck,
+            overwritten,
+            open,
+            port,
+        })
     }
 
     /// Replaces the served deck and notifies open pages.
     pub fn serve_deck(&self, deck: impl Into<Arc<LiveDeck>>) {
         self.deck.send_replace(deck.into());
+    }
+
+    /// Sets the files in which edits have been overwritten, and notifies open pages of a change.
+    pub fn set_overwritten_files(&self, files: Vec<String>) {
+        if *self.overwritten.borrow() != files {
+            self.overwritten.send_replace(files);
+            self.deck.send_modify(|_| {});
+        }
     }
 
     /// Returns the paths of the slides that the author is probably looking at.
@@ -168,6 +185,7 @@ fn serve_failure(reason: &dyn Display) -> Failure {
 #[derive(Clone)]
 struct ServerState {
     deck_updates: watch::Receiver<Arc<LiveDeck>>,
+    overwritten: watch::Receiver<Vec<String>>,
     open: OpenSlides,
     /// The secret in editable pages. Other websites cannot read our pages, so they cannot edit.
     token: String,
@@ -335,8 +353,13 @@ fn is_loopback_host(host: &str) -> bool {
 
 /// Sends the status of the deck as server-sent events: at once, and after each build.
 async fn stream_build_status(State(state): State<ServerState>) -> impl IntoResponse {
-    let events = WatchStream::new(state.deck_updates)
-        .map(|deck| serde_json::to_string(&deck.status()).map(|json| Event::default().data(json)));
+    let events = WatchStream::new(state.deck_updates).map(move |deck| {
+        let status = LiveStatus {
+            overwritten: state.overwritten.borrow().clone(),
+            ..deck.status()
+        };
+        serde_json::to_string(&status).map(|json| Event::default().data(json))
+    });
     // A proxy that compresses responses would buffer the events.
     let headers = [(header::CACHE_CONTROL, "no-cache, no-transform")];
     (headers, Sse::new(events).keep_alive(KeepAlive::default()))

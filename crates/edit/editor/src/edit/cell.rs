@@ -4,6 +4,8 @@ use crate::edit::slide_table::change_slides;
 use crate::edit::text::write_translation;
 use crate::edit::{Edit, EditOutcome, check_unchanged};
 use crate::error::EditError;
+use crate::merge::rows::merge_cell;
+use crate::merge::settings::merge_setting;
 use crate::outline::{cell_text, translate};
 use crate::parsed::ParsedDeck;
 use crate::transaction::Transaction;
@@ -64,7 +66,9 @@ impl Edit for CellEdit {
         } = &self.request;
         let (table, row) = deck.row_at(self.index)?;
         let current = cell_text(row, *column, deck.translation.as_ref());
-        check_unchanged(current, before, text)?;
+        check_unchanged(current, before, text, |cells| {
+            merge_cell(column.name(), cells)
+        })?;
 
         if let Some(language) = &deck.language {
             let original = row.cells.get(column.name()).map_or("", String::as_str);
@@ -100,7 +104,9 @@ impl Edit for SetSettingRequest {
             .find(|string| string.keys == [self.key.as_str()]);
         let original = original.map_or("", |string| &string.text.value);
         let current = translate(original, deck.translation.as_ref());
-        check_unchanged(current, &self.before, &self.text)?;
+        check_unchanged(current, &self.before, &self.text, |strings| {
+            merge_setting(&self.key, strings)
+        })?;
 
         if let Some(language) = &deck.language {
             return translate_text(transaction, language, original, &self.text);

@@ -6,6 +6,7 @@ use crate::edit::services::rename_service;
 use crate::edit::{Edit, EditOutcome, check_unchanged};
 use crate::error::EditError;
 use crate::ide::rename::rename_symbol_at;
+use crate::merge::merge_file_texts;
 use crate::parsed::ParsedDeck;
 use crate::slice::decode_text_file;
 use crate::transaction::Transaction;
@@ -47,7 +48,9 @@ impl Edit for SaveFileRequest {
         deck: &ParsedDeck,
     ) -> Result<EditOutcome, EditError> {
         let current = transaction.read_text(&self.file)?.text.clone();
-        check_unchanged(current.clone(), &self.before, &self.text)?;
+        check_unchanged(current.clone(), &self.before, &self.text, |texts| {
+            merge_file_texts(&self.file, texts)
+        })?;
         let old_roles = list_roles(transaction, &self.file);
         // The editor sends line feeds only. Replacing just the difference keeps the other endings.
         transaction.edit_text(&self.file, &[minimal_edit(&current, &self.text)])?;

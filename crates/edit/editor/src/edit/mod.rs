@@ -28,7 +28,7 @@ pub mod text;
 pub mod violation;
 
 use crate::error::EditError;
-use crate::merge::text::{Overlap, Versions, merge_cell};
+use crate::merge::text::{Merged, Versions};
 use crate::parsed::ParsedDeck;
 use crate::slide_tracker::SlideMove;
 use crate::transaction::Transaction;
@@ -89,19 +89,25 @@ impl EditOutcome {
 
 /// Refuses a `text` that was typed over `before`, if another program has changed that. The editor
 /// then shows the merged text and sends it, because more may have been typed in the meantime.
-fn check_unchanged(current: String, before: &str, text: &str) -> Result<(), EditError> {
+fn check_unchanged(
+    current: String,
+    before: &str,
+    text: &str,
+    merge: impl FnOnce(Versions<&str>) -> Merged<String>,
+) -> Result<(), EditError> {
     // A request is repeated if its response got lost, and then finds its own text.
     if current == before || current == text {
         return Ok(());
     }
-    let merged = merge_cell(Versions {
+    let merged = merge(Versions {
         base: before,
         wanted: text,
         current: &current,
     });
     Err(EditError::Conflict {
         current,
-        merged: Some(merged.value),
-        needs_choice: merged.overlap == Overlap::TwoVersions,
+        merged: Some(merged.own),
+        merged_with_other: Some(merged.other),
+        needs_choice: merged.has_conflict,
     })
 }

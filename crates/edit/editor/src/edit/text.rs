@@ -8,6 +8,7 @@ use crate::edit::slide_table::change_slides;
 use crate::edit::{Edit, EditOutcome, check_unchanged};
 use crate::error::EditError;
 use crate::ide::rename::rename_symbol_at;
+use crate::merge::text::merge_text;
 use crate::parsed::{ParsedDeck, page_file_name};
 use crate::transaction::Transaction;
 use diagnostic::{Diagnostics, Source};
@@ -54,7 +55,7 @@ impl Edit for SetTextRequest {
         let fields = list_editable_fields(transaction.inputs(), deck, page_file_name(&self.page))?;
         let field = find_possibly_moved_field(&fields, &self.location, &self.before)
             .ok_or_else(|| EditError::from_message("this text is no longer in the deck"))?;
-        check_unchanged(field.source.clone(), &self.before, &self.text)?;
+        check_unchanged(field.source.clone(), &self.before, &self.text, merge_text)?;
 
         write_text_field(transaction, &fields, &field.location, &self.text)?;
         Ok(EditOutcome::new(field.location.to_string()))

@@ -6,24 +6,29 @@
 //! broken one. So they are validated only if others have changed the deck, and the result is a new
 //! version.
 
+pub mod edit_log;
+mod evidence;
 mod file_log;
-mod overwritten;
+mod packed;
+mod versions;
 
 use crate::error::EditError;
-use crate::history::file_log::{FileLog, Loss};
+use crate::history::edit_log::{ClosedOffer, EditLog};
+use crate::history::packed::PackedChanges;
 use crate::merge::FileMerger;
-use crate::merge::text::{Overlap, Versions};
+use crate::merge::text::Versions;
+use crate::offer::Answer;
 use crate::outline::HistoryStatus;
 use crate::transaction::{FileChange, SaveChanges, Transaction};
 use crate::validate::validate_reverted_deck;
 use generator::site::{Folder, Inputs};
 use markup::image::has_image_extension;
-use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 
-/// The maximum number of edits that can be undone.
+/// The maximum number of edits that can be undone, and the memory that they may take.
 const ENTRIES_MAX: usize = 500;
+const BYTES_MAX: usize = 128 << 20;
 
 /// The edits that can be undone and redone, each with the newest one last.
 #[derive(Clone, Default)]
@@ -34,20 +39,18 @@ pub struct History {
     open_group: Option<String>,
     /// The entry that has last met a conflict, and the [`hash_deck`] at that time.
     conflict: Option<(Arc<Entry>, u64)>,
-    /// The versions of each file that has been edited, by its path within the deck.
-    logs: BTreeMap<String, FileLog>,
-    /// The number of saves by other programs so far.
-    n_outside_saves: u32,
+    /// Unlike the stacks, this can outlast a restart.
+    pub(crate) log: EditLog,
 }
 
 struct Entry {
     /// Tells the author where the edit was.
     label: String,
-    changes: Vec<FileChange>,
+    changes: PackedChanges,
     /// The [`hash_deck`] after these changes.
     deck_hash: u64,
-    /// The offer that the edit has put back, with the name of its file. Undo opens it again.
-    offer: Option<(String, Arc<Loss>)>,
+    /// The offer that the edit has answered. Undo opens it again.
+    offer: Option<ClosedOffer>,
 }
 
 impl History {
@@ -64,15 +67,16 @@ impl History {
             return;
         }
 
-        self.log_edit(&changes, &deck.content, group.as_deref());
+        self.log
+            .record_edit(&changes, &deck.content, group.as_deref());
 
         let is_same_group = group.is_some() && group == self.open_group;
         if is_same_group
-            && let Some(last) = self
-                .undo_stack
-                .pop_if(|last| directly_follow(&changes, last))
+            && let Some(earlier) = self.undo_stack.last().map(|last| last.changes.unpack())
+            && directly_follow(&changes, &earlier)
         {
-            merge_earlier_changes(&mut changes, &last);
+            self.undo_stack.pop();
+            merge_earlier_changes(&mut changes, earlier);
         }
         self.open_group = group;
 
@@ -83,16 +87,62 @@ impl History {
             return;
         }
 
-        if self.undo_stack.len() == ENTRIES_MAX {
-            self.undo_stack.remove(0);
-        }
+        self.push_entry(label, &changes, deck, None);
+    }
+
+    /// Ends an offer, with an edit that can be undone. Returns the name of the changed file.
+    ///
+    /// # Errors
+    ///
+    /// If the offer has changed since it was shown, if a choice is missing, or if `write` fails.
+    pub(crate) fn answer_offer(
+        &mut self,
+        id: u32,
+        answer: &Answer,
+        deck: &mut Inputs,
+        write: &mut SaveChanges<'_>,
+    ) -> Result<String, EditError> {
+        let mut transaction = Transaction::new(deck);
+        let offer = self.log.apply_answer(id, answer, &mut transaction)?;
+        let changes = transaction.commit(write)?;
+        self.log
+            .record_answer(&offer, false, &changes, &deck.content);
+
+        let changed = changes.first().map_or(&offer.file, |change| &change.name);
+        let label = deck.content.display_name(changed).to_string();
+        self.open_group = None;
+        self.push_entry(label.clone(), &changes, deck, Some(offer));
+        Ok(label)
+    }
+
+    fn push_entry(
+        &mut self,
+        label: String,
+        changes: &[FileChange],
+        deck: &Inputs,
+        offer: Option<ClosedOffer>,
+    ) {
+        let earlier = self.undo_stack.iter().rev().map(|entry| &entry.changes);
+        let changes = PackedChanges::new(changes, earlier);
         self.undo_stack.push(Arc::new(Entry {
             label,
             changes,
             deck_hash: hash_deck(deck),
-            offer: None,
+            offer,
         }));
         self.redo_stack.clear();
+
+        // The last edit can be undone, however large it is.
+        while let [_, _, ..] = self.undo_stack[..]
+            && self.is_too_large()
+        {
+            self.undo_stack.remove(0);
+        }
+    }
+
+    fn is_too_large(&self) -> bool {
+        let sizes = self.undo_stack.iter().map(|entry| entry.changes.n_bytes);
+        self.undo_stack.len() > ENTRIES_MAX || sizes.sum::<usize>() > BYTES_MAX
     }
 
     /// Returns the labels of the edits that can be undone and redone next.
@@ -151,8 +201,9 @@ impl History {
             entry.ok_or_else(|| EditError::from_message(format!("there is nothing to {verb}")))?;
 
         let mut reverted_files = Vec::new();
-        for change in &entry.changes {
-            let Some(reverted) = revert_file(&entry, change, &deck.content) else {
+        let changes = entry.changes.unpack();
+        for change in &changes {
+            let Some(reverted) = revert_file(&changes, change, &deck.content) else {
                 self.conflict = Some((entry.clone(), deck_hash));
                 return Err(EditError::from_message(format!(
                     "this conflicts with a later change to `{}`; {verb} again to skip this step",
@@ -169,20 +220,24 @@ impl History {
         if deck_hash != entry.deck_hash {
             validate_reverted_deck(&mut transaction)?;
         }
-        let reverted = Arc::new(Entry {
+        let reverted = transaction.commit(write)?;
+        let mut packed = PackedChanges::new(&reverted, [&entry.changes].into_iter());
+        // It keeps the chunks that the reverted entry has brought.
+        packed.n_bytes = packed.n_bytes.max(entry.changes.n_bytes);
+        from.pop();
+        to.push(Arc::new(Entry {
             label: entry.label.clone(),
-            changes: transaction.commit(write)?,
+            changes: packed,
             deck_hash: hash_deck(deck),
             offer: entry.offer.clone(),
-        });
-        from.pop();
-        to.push(reverted.clone());
-        if let (Direction::Undo, Some((name, loss))) = (direction, &entry.offer)
-            && let Some(log) = self.logs.get_mut(name)
-        {
-            log.reopen(loss);
+        }));
+        let is_undo = matches!(direction, Direction::Undo);
+        match &entry.offer {
+            Some(offer) => self
+                .log
+                .record_answer(offer, is_undo, &reverted, &deck.content),
+            None => self.log.record_edit(&reverted, &deck.content, None),
         }
-        self.log_edit(&reverted.changes, &deck.content, None);
         self.open_group = None;
         Ok(entry.label.clone())
     }
@@ -196,29 +251,33 @@ enum Direction {
 
 /// Returns whether `changes` begin with the files as `earlier` left them. If others have changed a
 /// file in between, undoing both at once would undo that, too.
-fn directly_follow(changes: &[FileChange], earlier: &Entry) -> bool {
-    earlier.changes.iter().all(|old| {
+fn directly_follow(changes: &[FileChange], earlier: &[FileChange]) -> bool {
+    earlier.iter().all(|old| {
         let same_file = changes.iter().find(|new| new.name == old.name);
         same_file.is_none_or(|new| new.before == old.after)
     })
 }
 
 /// Extends `changes` back to the files as they were before `earlier`.
-fn merge_earlier_changes(changes: &mut Vec<FileChange>, earlier: &Entry) {
-    for old in &earlier.changes {
+fn merge_earlier_changes(changes: &mut Vec<FileChange>, earlier: Vec<FileChange>) {
+    for old in earlier {
         match changes.iter_mut().find(|new| new.name == old.name) {
-            Some(new) => new.before.clone_from(&old.before),
-            None => changes.push(old.clone()),
+            Some(new) => new.before = old.before,
+            None => changes.push(old),
         }
     }
 }
 
-/// Returns what a file is without one `change` of `entry`, which may be that it does not exist.
+/// Returns what a file is without one of some `changes`, which may be that it does not exist.
 /// Returns `None` if others have changed the same place.
-fn revert_file(entry: &Entry, change: &FileChange, content: &Folder) -> Option<Option<Vec<u8>>> {
+fn revert_file(
+    changes: &[FileChange],
+    change: &FileChange,
+    content: &Folder,
+) -> Option<Option<Vec<u8>>> {
     let current = content.files.get(&change.name);
     // A renamed file takes along what others have changed in it.
-    let renamed = entry.changes.iter().find(|other| {
+    let renamed = changes.iter().find(|other| {
         (change.before.is_none() || change.after.is_none())
             && (&other.before, &other.after) == (&change.after, &change.before)
     });
@@ -242,8 +301,8 @@ fn revert_file(entry: &Entry, change: &FileChange, content: &Folder) -> Option<O
         wanted: change.before.as_deref()?,
         current: current?.as_slice(),
     };
-    let merged = FileMerger::new(content, &change.name).merge(files)?;
-    (merged.overlap == Overlap::None).then_some(Some(merged.value))
+    let merger = FileMerger::new(content, &change.name);
+    merger.merge_files(files).map(Some)
 }
 
 /// Hashes the files of a deck. Images are large, and only their names can make it invalid.

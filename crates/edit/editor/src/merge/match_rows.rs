@@ -1,9 +1,10 @@
 //! Turns two versions of a table into the pairs of rows that are the same slide.
 //!
 //! Rows have no identifiers, and one save can move a row and change any of its cells. So a row is
-//! recognized by all its cells, or else by its words, or else by its place.
+//! recognized by all its cells, or else by its words. One that only stands in the place of another
+//! has replaced it.
 
-use crate::merge::text::split_words;
+use crate::merge::text::list_bare_words;
 use similar::{Algorithm, DiffTag, capture_diff_slices};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -28,12 +29,11 @@ pub fn match_rows(old: &[Row], new: &[Row]) -> Vec<Option<usize>> {
     for (from, to) in pair_similar_rows(old, &gone, new, &added) {
         matches.add(from, to);
     }
-    matches.add_rewritten_rows();
     matches.sources
 }
 
 /// Pairs some rows of `old` with some of `new`, each at most once. Two rows are similar if they
-/// share half of the shorter one's words, or a whole text that no other row has.
+/// share more than half of the shorter one's words, or a whole text that no other row has.
 pub fn pair_similar_rows(
     old: &[Row],
     old_indices: &[usize],
@@ -43,30 +43,30 @@ pub fn pair_similar_rows(
     if old_indices.is_empty() || new_indices.is_empty() {
         return Vec::new();
     }
+    let mut n_uses = CellUses::new();
+    for cell in old.iter().flatten() {
+        *n_uses.entry(cell).or_default() += 1;
+    }
     let mut rows_by_word: HashMap<Word<'_>, Vec<usize>> = HashMap::new();
     for &index in old_indices {
-        for word in list_words(&old[index]) {
+        for word in list_words(&old[index], &n_uses) {
             rows_by_word.entry(word).or_default().push(index);
         }
     }
     let measure = |row: &Row| -> usize {
         let is_telling =
             |word: &Word<'_>| rows_by_word.get(word).map_or(0, Vec::len) <= ROWS_PER_WORD_MAX;
-        let words = list_words(row).into_iter().filter(is_telling);
+        let words = list_words(row, &n_uses).into_iter().filter(is_telling);
         words.map(|word| word.text.len()).sum()
     };
     let old_lengths: HashMap<usize, usize> = (old_indices.iter())
         .map(|&index| (index, measure(&old[index])))
         .collect();
-    let mut n_uses: HashMap<(&String, &String), usize> = HashMap::new();
-    for cell in old.iter().flatten() {
-        *n_uses.entry(cell).or_default() += 1;
-    }
 
     let mut candidates = Vec::new();
     for &to in new_indices {
         let mut shared_lengths: BTreeMap<usize, usize> = BTreeMap::new();
-        for word in list_words(&new[to]) {
+        for word in list_words(&new[to], &n_uses) {
             let rows = rows_by_word
                 .get(&word)
                 .filter(|rows| rows.len() <= ROWS_PER_WORD_MAX);
@@ -76,13 +76,12 @@ pub fn pair_similar_rows(
         }
         let length = measure(&new[to]);
         for (from, shared_length) in shared_lengths {
-            // Numbers do not count, because inserting a row renumbers the others.
             let is_own_text = |(column, text): (&String, &String)| {
                 new[to].get(column) == Some(text)
                     && n_uses[&(column, text)] == 1
                     && text.contains(char::is_alphabetic)
             };
-            if 2 * shared_length >= length.min(old_lengths[&from])
+            if 2 * shared_length > length.min(old_lengths[&from])
                 || old[from].iter().any(is_own_text)
             {
                 candidates.push((Reverse(shared_length), from, to));
@@ -109,15 +108,19 @@ struct Word<'r> {
     text: String,
 }
 
-fn list_words(row: &Row) -> BTreeSet<Word<'_>> {
+/// In how many rows each column has each text.
+type CellUses<'r> = HashMap<(&'r String, &'r String), usize>;
+
+/// Leaves out what a successor would have, too: numbers, and cells that several rows share, such as
+/// the title of a section.
+fn list_words<'r>(row: &'r Row, n_uses: &CellUses<'_>) -> BTreeSet<Word<'r>> {
     let mut words = BTreeSet::new();
-    for (column, text) in row {
-        let texts = split_words(text).into_iter().map(str::trim);
-        let texts = texts.filter(|word| word.starts_with(char::is_alphanumeric));
-        words.extend(texts.map(|word| Word {
-            column,
-            text: word.to_lowercase(),
-        }));
+    for cell @ (column, text) in row {
+        if n_uses.get(&cell).is_none_or(|n_rows| *n_rows == 1) {
+            let texts = list_bare_words(text).into_iter();
+            let texts = texts.filter(|word| word.contains(char::is_alphabetic));
+            words.extend(texts.map(|text| Word { column, text }));
+        }
     }
     words
 }
@@ -168,29 +171,6 @@ impl Matches {
             for (from, to) in in_old.into_iter().zip(in_new) {
                 self.add(from, to);
             }
-        }
-    }
-
-    /// Pairs the rows that are left after the same neighbour, if both versions have as many there.
-    fn add_rewritten_rows(&mut self) {
-        let mut to = 0;
-        while to < self.sources.len() {
-            let n_added = self.sources[to..]
-                .iter()
-                .take_while(|from| from.is_none())
-                .count();
-            let neighbour = to.checked_sub(1).and_then(|above| self.sources[above]);
-            let from = neighbour.map_or(0, |above| above + 1);
-            if n_added > 0 {
-                let n_gone = self.is_taken[from..]
-                    .iter()
-                    .take_while(|is_taken| !**is_taken)
-                    .count();
-                if n_gone == n_added {
-                    (0..n_added).for_each(|offset| self.add(from + offset, to + offset));
-                }
-            }
-            to += n_added + 1;
         }
     }
 }

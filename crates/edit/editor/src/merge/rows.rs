@@ -1,99 +1,57 @@
 //! Turns three versions of a table into the changes of cells and rows that merge them.
 
+use crate::merge::grid::Grid;
 use crate::merge::match_rows::{
     Row, list_destinations, list_moved_rows, match_rows, pair_similar_rows,
 };
-use crate::merge::text::{Merged, Overlap, Versions, merge_cell};
+use crate::merge::text::{Merged, Versions, merge_text, merge_whole};
 use deck::columns::SlideColumn;
-use diagnostic::Source;
 use std::collections::BTreeSet;
 use table::change::Change;
-use table::schema::Schema;
-use table::{sheet, tsv};
 
 /// The title of a slide that has just been added. `web/editor/deck.js` has the same.
 pub(crate) const NEW_TITLE: &str = "New slide";
 
-/// The texts of a table, however its file encodes them.
-pub struct Grid {
-    columns: Vec<String>,
-    /// Its rows, in the order of the file.
-    pub rows: Vec<Row>,
+/// Merges the versions of a table.
+pub fn merge_grids(grids: Versions<&Grid>) -> Merged<Grid> {
+    plan_changes(grids).map(|changes| {
+        let mut grid = grids.current.clone();
+        changes.iter().for_each(|change| grid.apply(change));
+        grid
+    })
 }
 
-impl Grid {
-    /// Reads a table of any format. Returns `None` if it has no header.
-    pub fn read(name: &str, bytes: &[u8], schema: &dyn Schema) -> Option<Grid> {
-        let ignored = &mut Vec::new();
-        let source = if sheet::is_spreadsheet(name, bytes) {
-            sheet::read_spreadsheet(name, bytes, words::DEFAULT_LANGUAGE, ignored)?
-        } else {
-            Source::from_bytes(name, bytes, ignored)
-        };
-        let table = tsv::parse(&source, schema, ignored);
-        let names = table.columns.iter().flat_map(|name| name.split(':').next());
-        let columns: Vec<String> = names.map(|name| name.trim().to_string()).collect();
-
-        let mut rows = Vec::new();
-        for row in &table.rows {
-            let mut cells = Row::new();
-            for (index, cell) in table.raw_cells_of_row_at(row.start).iter().enumerate() {
-                let text = cell.text(&table.source.text);
-                // Markdown pads its cells with spaces.
-                let is_padded = table.separator == '|';
-                let text = if is_padded { text.trim() } else { text };
-                let name = columns.get(index).filter(|name| !name.is_empty()).cloned();
-                let name = name.unwrap_or_else(|| format!("column {}", index + 1));
-                cells.extend((!text.is_empty()).then(|| (name, text.to_string())));
-            }
-            // A row that a spreadsheet has hidden must not come back as a visible slide.
-            if row.is_hidden {
-                cells.insert(SlideColumn::Hidden.name().to_string(), "1".to_string());
-            }
-            rows.push(cells);
-        }
-        (!columns.is_empty()).then_some(Grid { columns, rows })
-    }
-
-    /// Gives renamed columns the names that they have in `other`. Returns the pairs of the name
-    /// that each has now, and the one that it had.
-    pub fn adopt_column_names(&mut self, other: &Grid) -> Vec<(String, String)> {
-        let mut renames = Vec::new();
-        for (name, own_name) in other.columns.iter().zip(self.columns.clone()) {
-            if self.columns.contains(name) || other.columns.contains(&own_name) {
-                continue;
-            }
-            for row in &mut self.rows {
-                let text = row.remove(&own_name);
-                row.extend(text.map(|text| (name.clone(), text)));
-            }
-            renames.push((name.clone(), own_name));
-        }
-        for (name, own_name) in &renames {
-            let columns = self.columns.iter_mut();
-            columns
-                .filter(|column| *column == own_name)
-                .for_each(|column| column.clone_from(name));
-        }
-        renames
+/// Merges the versions of a cell. A number, a flag or the name of a scene is one unit.
+pub fn merge_cell(column: &str, cells: Versions<&str>) -> Merged<String> {
+    let mut columns = SlideColumn::ALL.iter();
+    if columns.any(|known| known.name() == column && known.text_format().is_none()) {
+        merge_whole(cells.map(String::from).as_ref())
+    } else {
+        merge_text(cells)
     }
 }
 
-/// Returns the changes to the current table. They remove no word that either side has written: a
-/// row that the wanted table has removed, and the current one has changed, is only hidden.
-pub fn plan_changes(mut grids: Versions<Grid>) -> Merged<Vec<Change>> {
-    let mut renames = grids.wanted.adopt_column_names(&grids.base);
-    grids.base.adopt_column_names(&grids.current);
-    grids.wanted.adopt_column_names(&grids.current);
-    renames.retain(|(column, _)| grids.current.columns.contains(column));
+/// Returns the changes to the current table. A row that the wanted table has removed, and the
+/// current one has changed, is only hidden, so that its new words stay.
+pub fn plan_changes(grids: Versions<&Grid>) -> Merged<Vec<Change>> {
+    // All three get the names of the current table.
+    let (mut base, mut wanted) = (grids.base.clone(), grids.wanted.clone());
+    let mut renames = base.find_renamed_columns(&wanted);
+    for (old, new) in &renames {
+        wanted.rename_column(new, old);
+    }
+    for (old, new) in base.find_renamed_columns(grids.current) {
+        base.rename_column(&old, &new);
+        wanted.rename_column(&old, &new);
+    }
+    renames.retain(|(old, _)| grids.current.columns.contains(old));
 
-    let (base, wanted, current) = (&grids.base.rows, &grids.wanted.rows, &grids.current.rows);
+    let (base, wanted, current) = (&base.rows, &wanted.rows, &grids.current.rows);
     let (wanted_sources, current_sources) = (match_rows(base, wanted), match_rows(base, current));
     let mut plan = Plan {
         wanted,
         current,
-        changes: Vec::new(),
-        overlap: Overlap::None,
+        changes: Merged::default(),
         slots: vec![Slot::Other; current.len()],
         missing_rows: BTreeSet::new(),
     };
@@ -108,13 +66,10 @@ pub fn plan_changes(mut grids: Versions<Grid>) -> Merged<Vec<Change>> {
         list_added_rows(&current_sources),
     );
     plan.arrange_rows(&list_moved_rows(&wanted_sources));
-
-    let renames = renames.into_iter();
-    let renames = renames.map(|(column, name)| Change::RenameColumn { column, name });
-    Merged {
-        value: plan.changes.into_iter().chain(renames).collect(),
-        overlap: plan.overlap,
+    for (column, name) in renames {
+        plan.push(Change::RenameColumn { column, name });
     }
+    plan.changes
 }
 
 fn list_added_rows(sources: &[Option<usize>]) -> Vec<usize> {
@@ -136,8 +91,7 @@ enum Slot {
 struct Plan<'a> {
     wanted: &'a [Row],
     current: &'a [Row],
-    changes: Vec<Change>,
-    overlap: Overlap,
+    changes: Merged<Vec<Change>>,
     /// The rows of the current table, after the changes so far.
     slots: Vec<Slot>,
     /// The indices of the wanted rows that have to be inserted.
@@ -145,31 +99,30 @@ struct Plan<'a> {
 }
 
 impl Plan<'_> {
+    fn push(&mut self, change: Change) {
+        self.changes.own.push(change.clone());
+        self.changes.other.push(change);
+    }
+
     /// Merges a row of the base, which may have an `index` in the wanted table, and a `position` in
     /// the current one.
     fn merge_old_row(&mut self, base: &Row, index: Option<usize>, position: Option<usize>) {
         match (index, position) {
             (Some(index), Some(position)) => self.merge_cells(base, index, position),
             (Some(index), None) if self.wanted[index] != *base => {
-                self.overlap = self.overlap.max(Overlap::SamePlace);
+                self.changes.has_conflict = true;
                 self.missing_rows.insert(index);
             }
             (None, Some(position)) if self.current[position] == *base => {
                 self.slots[position] = Slot::Removed;
             }
-            // A row that only stands in the same place is another slide.
-            (None, Some(row)) if self.is_similar(base, row) => {
-                self.overlap = self.overlap.max(Overlap::SamePlace);
+            (None, Some(row)) => {
+                self.changes.has_conflict = true;
                 let (column, text) = (SlideColumn::Hidden.name().to_string(), "1".to_string());
-                self.changes.push(Change::SetCell { row, column, text });
+                self.push(Change::SetCell { row, column, text });
             }
             _ => {}
         }
-    }
-
-    fn is_similar(&self, base: &Row, position: usize) -> bool {
-        let [base, current] = [base, &self.current[position]].map(std::slice::from_ref);
-        !pair_similar_rows(base, &[0], current, &[0]).is_empty()
     }
 
     /// A row that both sides have added is added once, even if one has gone on editing it.
@@ -199,23 +152,29 @@ impl Plan<'_> {
             let [base, wanted, current] =
                 [base, wanted, current].map(|row| row.get(column).map_or("", String::as_str));
             if wanted != base && wanted != current {
-                let merged = merge_cell(Versions {
+                let texts = Versions {
                     base,
                     wanted,
                     current,
-                });
-                self.overlap = self.overlap.max(merged.overlap);
-                cells.push((column.clone(), merged.value));
+                };
+                cells.push((column, merge_cell(column, texts)));
             }
         }
 
         // Cells are cleared last, so that the row is never empty in between.
-        cells.sort_by_key(|(_, text)| text.is_empty());
-        for (column, text) in cells {
+        cells.sort_by_key(|(_, merged)| merged.own.is_empty());
+        for (column, merged) in cells {
             if column == SlideColumn::Hidden.name() {
-                self.changes.push(Change::UnhideRow { row });
+                self.push(Change::UnhideRow { row });
             }
-            self.changes.push(Change::SetCell { row, column, text });
+            let change = merged.map(|text| Change::SetCell {
+                row,
+                column: column.clone(),
+                text,
+            });
+            self.changes.own.push(change.own);
+            self.changes.other.push(change.other);
+            self.changes.has_conflict |= change.has_conflict;
         }
     }
 
@@ -233,18 +192,19 @@ impl Plan<'_> {
             if let Some(row) = self.find_position(index) {
                 self.slots.remove(row);
                 let to = self.insert_slot(index);
-                self.changes.push(Change::MoveRow { row, to });
+                self.push(Change::MoveRow { row, to });
             } else if self.missing_rows.contains(&index) {
                 let cells = self.wanted[index].clone().into_iter().collect();
                 let index = self.insert_slot(index);
-                self.changes.push(Change::InsertRow { index, cells });
+                self.push(Change::InsertRow { index, cells });
             }
         }
 
-        let rows = (0..self.slots.len()).rev();
-        let removed = rows.filter(|row| self.slots[*row] == Slot::Removed);
-        self.changes
-            .extend(removed.map(|row| Change::RemoveRow { row }));
+        for row in (0..self.slots.len()).rev() {
+            if self.slots[row] == Slot::Removed {
+                self.push(Change::RemoveRow { row });
+            }
+        }
     }
 
     fn has_wanted_order(&self) -> bool {

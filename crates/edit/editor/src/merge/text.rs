@@ -1,21 +1,18 @@
 //! Turns three versions of a text into one that has the changes of both sides.
 //!
-//! A merge by lines would give up on changes to the same line, and even to neighbouring ones. So
-//! lines that differ are compared again, by their words. A word that either side has written is
-//! always in the result:
+//! The units are the words between spaces, so a merge never makes a word that nobody has typed.
+//! Where both sides have changed the same word, there are two results, and the author chooses:
 //!
-//! | base | wanted | current | result |
+//! | base | wanted | current | results |
 //! |---|---|---|---|
 //! | Disks fail | Disks fail often | Old disks fail | Old disks fail often |
-//! | Disks fail | Disks fail often | Disks fail silently | Disks fail often silently |
-//! | Disks fail | Disks break | Disks die | Disks break / die |
+//! | Disks fail | Disks fail at night | Disks fail silently | Disks fail at night silently |
+//! | Wait 1.5 s | Wait 2.5 s | Now wait 1.8 s | Now wait 2.5 s, or: Now wait 1.8 s |
 
 use similar::{Algorithm, DiffTag, capture_diff_slices};
 use std::ops::Range;
 
-/// From this character on, most letters are of scripts that have no spaces between words.
-const UNSPACED_SCRIPTS_START: char = '\u{2e80}';
-/// A line break in a cell, which must not be cut apart.
+/// A line break in a cell. It separates words, like any other.
 const BREAK_TAG: &str = "<br>";
 
 /// The inputs of a merge: what has changed from `base` to `wanted` is applied to `current`.
@@ -30,19 +27,26 @@ pub struct Versions<T> {
 }
 
 impl<T> Versions<T> {
+    /// Converts all three versions.
+    pub fn map<U>(self, convert: impl Fn(T) -> U) -> Versions<U> {
+        Versions {
+            base: convert(self.base),
+            wanted: convert(self.wanted),
+            current: convert(self.current),
+        }
+    }
+
     /// Converts all three versions, or returns `None` if that fails for one.
-    pub fn map<U>(self, convert: impl Fn(T) -> Option<U>) -> Option<Versions<U>> {
+    pub fn try_map<U>(self, convert: impl Fn(T) -> Option<U>) -> Option<Versions<U>> {
         Some(Versions {
             base: convert(self.base)?,
             wanted: convert(self.wanted)?,
             current: convert(self.current)?,
         })
     }
-}
 
-impl Versions<String> {
-    /// Borrows the texts.
-    pub fn as_deref(&self) -> Versions<&str> {
+    /// Borrows all three versions.
+    pub fn as_ref(&self) -> Versions<&T> {
         Versions {
             base: &self.base,
             wanted: &self.wanted,
@@ -51,27 +55,42 @@ impl Versions<String> {
     }
 }
 
-/// How much the changes of the two sides get in each other's way, from least to most.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Overlap {
-    /// They are in different places, or the same.
-    None,
-    /// They are in the same place, but need no choice: one side has only removed or added there.
-    SamePlace,
-    /// Both have replaced the same words, so the result has both versions.
-    TwoVersions,
+/// The results of a merge. They differ only where both sides have changed the same unit.
+#[derive(Default)]
+pub struct Merged<T> {
+    /// The result with the wanted version in those places.
+    pub own: T,
+    /// The result with the current version there.
+    pub other: T,
+    /// Whether the changes contradict each other anywhere.
+    pub has_conflict: bool,
 }
 
-/// The result of a merge.
-pub struct Merged<T> {
-    /// What has the changes of both sides.
-    pub value: T,
-    /// The worst overlap of those changes.
-    pub overlap: Overlap,
+impl<T> Merged<T> {
+    /// Creates the result of a merge that needs no choice.
+    pub fn without_conflict(value: T) -> Merged<T>
+    where
+        T: Clone,
+    {
+        Merged {
+            own: value.clone(),
+            other: value,
+            has_conflict: false,
+        }
+    }
+
+    /// Converts both results.
+    pub fn map<U>(self, convert: impl Fn(T) -> U) -> Merged<U> {
+        Merged {
+            own: convert(self.own),
+            other: convert(self.other),
+            has_conflict: self.has_conflict,
+        }
+    }
 }
 
 /// A range of one text that another version replaces.
-#[derive(PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub struct Difference<'t> {
     /// The bytes that are replaced.
     pub range: Range<usize>,
@@ -79,205 +98,193 @@ pub struct Difference<'t> {
     pub text: &'t str,
 }
 
-/// Merges the versions of a cell or a sentence.
-pub fn merge_cell(texts: Versions<&str>) -> Merged<String> {
-    // With a space before it, the first word equals the same word elsewhere. With a final line
-    // break, text that is added to an empty cell does not count as a new line.
-    let [base, wanted, current] =
-        [texts.base, texts.wanted, texts.current].map(|text| format!(" {text}\n"));
-    let Merged { value, overlap } = merge_text(Versions {
-        base: &base,
-        wanted: &wanted,
-        current: &current,
-    });
-    let text = value.strip_prefix(' ').unwrap_or(&value);
-    let value = text.strip_suffix('\n').unwrap_or(text).to_string();
-    Merged { value, overlap }
+/// Merges a value that is one unit, such as a number or a name.
+pub fn merge_whole<T: Clone + PartialEq>(values: Versions<&T>) -> Merged<T> {
+    let Versions {
+        base,
+        wanted,
+        current,
+    } = values;
+    let own = if wanted == base { current } else { wanted };
+    let other = if current == base { wanted } else { current };
+    Merged {
+        own: own.clone(),
+        other: other.clone(),
+        has_conflict: own != other,
+    }
 }
 
-/// Merges the versions of a file.
+/// Merges the versions of a text, such as a cell or a whole file.
 pub fn merge_text(texts: Versions<&str>) -> Merged<String> {
-    let [mut own, mut others] = [texts.wanted, texts.current]
-        .map(|text| find_differences(texts.base, text).into_iter().peekable());
-    let mut merged = Merged {
-        value: String::new(),
-        overlap: Overlap::None,
-    };
+    // What one side has added would make no sense without the text that the other has cleared.
+    if texts.wanted.is_empty() || texts.current.is_empty() {
+        return merge_whole(texts.map(String::from).as_ref());
+    }
 
+    // With a space before it, the first word equals the same word elsewhere.
+    let padded = texts.map(|text| format!(" {text}"));
+    let base = if texts.base.is_empty() {
+        ""
+    } else {
+        &padded.base
+    };
+    let [mut own, mut others] = [&padded.wanted, &padded.current]
+        .map(|text| find_differences(base, text).into_iter().peekable());
+
+    let mut merged = Merged::<String>::default();
     let mut end = 0;
     loop {
         let next = [own.peek(), others.peek()].into_iter().flatten();
         let Some(start) = next.map(|difference| difference.range.start).min() else {
             break;
         };
-        append(&mut merged.value, &texts.base[end..start]);
+        merged.append(&base[end..start]);
 
         end = start;
-        let mut place = Place::default();
+        let (mut own_here, mut others_here) = (Vec::new(), Vec::new());
         loop {
             let touches = |next: &Difference<'_>| next.range.start <= end;
             if let Some(difference) = own.next_if(touches) {
                 end = end.max(difference.range.end);
-                place.own.push(difference);
+                own_here.push(difference);
             } else if let Some(difference) = others.next_if(touches) {
                 end = end.max(difference.range.end);
-                place.others.push(difference);
+                others_here.push(difference);
             } else {
                 break;
             }
         }
-        merged.overlap = merged
-            .overlap
-            .max(place.write(texts.base, &mut merged.value));
+        merged.append_place(base, start..end, &own_here, &others_here);
     }
-    append(&mut merged.value, &texts.base[end..]);
-    merged
+    merged.append(&base[end..]);
+    merged.map(|text| text.strip_prefix(' ').unwrap_or(&text).to_string())
 }
 
-/// Differences of the two sides that touch each other. Together they replace every word of the base
-/// that lies between them, so only their own texts are left to merge.
-#[derive(Default)]
-struct Place<'t> {
-    own: Vec<Difference<'t>>,
-    others: Vec<Difference<'t>>,
-}
+impl Merged<String> {
+    fn append(&mut self, words: &str) {
+        append_words(&mut self.own, words);
+        append_words(&mut self.other, words);
+    }
 
-impl Place<'_> {
-    /// Appends the merged words to `output`.
-    fn write(&self, base: &str, output: &mut String) -> Overlap {
-        let [own, other] = [&self.own, &self.others]
-            .map(|side| side.iter().map(|change| change.text).collect::<String>());
-        if self.own.iter().all(|own| self.others.contains(own)) {
-            append(output, &other);
-            return Overlap::None;
-        }
+    /// Appends a `place` of the base, in which the differences of the two sides touch each other.
+    fn append_place(
+        &mut self,
+        base: &str,
+        place: Range<usize>,
+        own: &[Difference<'_>],
+        others: &[Difference<'_>],
+    ) {
+        // A change that both sides have made is applied once.
+        let (mut own_left, mut others_left) = (own.to_vec(), others.to_vec());
+        own_left.retain(|own| !others.iter().any(|other| other.includes(own)));
+        others_left.retain(|other| !own_left.iter().any(|own| own.includes(other)));
 
-        // A passage that one side has removed, and the other has changed, stays whole. Its new
-        // words alone would make no sense, and could break a file.
-        let is_within = |one: &Range<usize>, other: &Range<usize>| {
-            one.start < other.end && other.start < one.end
+        let conflicts = |own: &Difference<'_>| {
+            let mut others = others_left.iter();
+            others.any(|other| base.is_empty() || own.conflicts_with(other))
         };
-        if own.is_empty() != other.is_empty() && self.has_pair(is_within) {
-            let changed = if own.is_empty() {
-                &self.others
-            } else {
-                &self.own
-            };
-            append(output, &self.read_side(base, changed));
-            return Overlap::SamePlace;
+        if own_left.iter().any(conflicts) {
+            self.has_conflict = true;
+            append_words(&mut self.own, &apply(base, place.clone(), own));
+            append_words(&mut self.other, &apply(base, place, others));
+            return;
         }
 
-        // If the texts are alike, one side has seen the other's and gone on from there. Otherwise,
-        // the words that they happen to share would cut both into pieces.
-        let differences = diff_ranges(&own, &other, split_words);
-        let unshared_length: usize = differences.iter().map(|(own, _)| own.len()).sum();
-        if 2 * (own.len() - unshared_length) > own.len().min(other.len()) {
-            let (mut overlap, mut end) = (Overlap::SamePlace, 0);
-            for (own_range, other_range) in differences {
-                append(output, &own[end..own_range.start]);
-                end = own_range.end;
-                overlap = overlap.max(write_versions(output, &own[own_range], &other[other_range]));
-            }
-            append(output, &own[end..]);
-            return overlap;
-        }
-
-        if self.has_pair(|own, other| own.start.max(other.start) < own.end.min(other.end)) {
-            let [own, other] = [&self.own, &self.others].map(|side| self.read_side(base, side));
-            return write_versions(output, &own, &other);
-        }
         // What one side has added to a line comes before the line that the other has added.
-        let mut in_order: Vec<_> = self.own.iter().chain(&self.others).collect();
-        in_order.sort_by_key(|Difference { range, text }| {
+        let mut all = [own_left, others_left].concat();
+        all.sort_by_key(|Difference { range, text }| {
             let begins_line = text.starts_with('\n') || text.starts_with(BREAK_TAG);
             (range.start, range.end, begins_line)
         });
-        for difference in in_order {
-            append(output, difference.text);
-        }
-        if self.has_pair(|own, other| own == other || is_within(own, other)) {
-            Overlap::SamePlace
-        } else {
-            Overlap::None
-        }
-    }
-
-    /// Returns the whole place as the side with these differences has it.
-    fn read_side(&self, base: &str, differences: &[Difference<'_>]) -> String {
-        let ranges = || {
-            self.own
-                .iter()
-                .chain(&self.others)
-                .map(|change| &change.range)
-        };
-        let mut end = ranges().map(|range| range.start).min().unwrap_or(0);
-        let mut text = String::new();
-        for difference in differences {
-            append(&mut text, &base[end..difference.range.start]);
-            append(&mut text, difference.text);
-            end = difference.range.end;
-        }
-        let place_end = ranges().map(|range| range.end).max().unwrap_or(0);
-        append(&mut text, &base[end..place_end]);
-        text
-    }
-
-    fn has_pair(&self, test: impl Fn(&Range<usize>, &Range<usize>) -> bool) -> bool {
-        let mut own = self.own.iter();
-        own.any(|own| {
-            self.others
-                .iter()
-                .any(|other| test(&own.range, &other.range))
-        })
+        self.append(&apply(base, place, &all));
     }
 }
 
-/// Appends what the two sides have in place of the same words.
-fn write_versions(output: &mut String, own: &str, other: &str) -> Overlap {
-    append(output, own);
-    let has_both = !own.trim().is_empty() && !other.trim().is_empty();
-    // Whole lines are apart already.
-    if has_both && !own.ends_with('\n') {
-        output.push_str(if other.starts_with(' ') { " /" } else { " / " });
+impl Difference<'_> {
+    /// Returns whether this makes the `other` change, and perhaps more.
+    fn includes(&self, other: &Difference<'_>) -> bool {
+        let covers = self.range.start <= other.range.start && other.range.end <= self.range.end;
+        if other.text.is_empty() {
+            return covers && self.text.is_empty();
+        }
+        let [words, other_words] = [self.text, other.text].map(list_trimmed_words);
+        let mut passages = words.windows(other_words.len());
+        covers
+            && (other.range.is_empty() || other.range == self.range)
+            && passages.any(|passage| passage == other_words)
     }
-    append(output, other);
-    if has_both {
-        Overlap::TwoVersions
-    } else {
-        Overlap::SamePlace
+
+    fn conflicts_with(&self, other: &Difference<'_>) -> bool {
+        if self.range != other.range || !self.range.is_empty() {
+            return self.range.start < other.range.end && other.range.start < self.range.end;
+        }
+
+        // Both have added words at the same point. If those are alike, they are two versions of one
+        // addition, and keeping both would say it twice.
+        let [words, other_words] = [self.text, other.text].map(list_trimmed_words);
+        let n_shared = words.iter().filter(|word| other_words.contains(word));
+        let n_words = words.len().max(other_words.len());
+        n_words == 1 || 2 * n_shared.count() > n_words
     }
+}
+
+/// Returns a `place` of the base with sorted `differences`, which do not overlap.
+fn apply(base: &str, place: Range<usize>, differences: &[Difference<'_>]) -> String {
+    let (mut text, mut end) = (String::new(), place.start);
+    for difference in differences {
+        append_words(&mut text, &base[end..difference.range.start]);
+        append_words(&mut text, difference.text);
+        end = difference.range.end;
+    }
+    append_words(&mut text, &base[end..place.end]);
+    text
 }
 
 /// Appends whole words. Two that come from different sides must not run together.
-fn append(text: &mut String, words: &str) {
-    if text.ends_with(is_letter) && words.starts_with(is_letter) {
+fn append_words(text: &mut String, words: &str) {
+    let ends_in_word = text.ends_with(|ch| !is_space(ch)) && !text.ends_with(BREAK_TAG);
+    if ends_in_word && words.starts_with(|ch| !is_space(ch)) && !words.starts_with(BREAK_TAG) {
         text.push(' ');
     }
     text.push_str(words);
 }
 
-fn is_letter(ch: char) -> bool {
-    ch.is_alphanumeric() && ch < UNSPACED_SCRIPTS_START
+fn is_space(ch: char) -> bool {
+    matches!(ch, ' ' | '\t' | '\n')
 }
 
-/// Splits a text into words and other single characters. Each includes the spaces before it, so
-/// that two different sentences have nothing in common.
-pub fn split_words(text: &str) -> Vec<&str> {
+/// Splits a text into words and line breaks. Each includes the spaces before it, so that two
+/// different sentences have nothing in common.
+fn split_words(text: &str) -> Vec<&str> {
     let mut words = Vec::new();
     let mut rest = text;
     while !rest.is_empty() {
-        let unspaced = rest.trim_start_matches(' ');
-        let length = match unspaced.chars().next() {
-            _ if unspaced.starts_with(BREAK_TAG) => BREAK_TAG.len(),
-            Some('\n') if unspaced.len() < rest.len() => 0,
-            Some(first) if !is_letter(first) => first.len_utf8(),
-            _ => unspaced.find(|ch| !is_letter(ch)).unwrap_or(unspaced.len()),
+        let unspaced = rest.trim_start_matches([' ', '\t']);
+        let word = &unspaced[..unspaced.find(is_space).unwrap_or(unspaced.len())];
+        let length = match word.find(BREAK_TAG) {
+            _ if unspaced.starts_with('\n') => 1,
+            Some(0) => BREAK_TAG.len(),
+            Some(length) => length,
+            None => word.len(),
         };
         let (word, after) = rest.split_at(rest.len() - unspaced.len() + length);
         words.push(word);
         rest = after;
     }
     words
+}
+
+fn list_trimmed_words(text: &str) -> Vec<&str> {
+    split_words(text).into_iter().map(str::trim).collect()
+}
+
+/// Returns the words of a text in lower case, and without the punctuation around them.
+pub fn list_bare_words(text: &str) -> Vec<String> {
+    let words = split_words(text).into_iter();
+    let words = words.filter(|word| !word.ends_with(BREAK_TAG));
+    let words = words.map(|word| word.trim_matches(|ch: char| !ch.is_alphanumeric()));
+    let words = words.filter(|word| !word.is_empty());
+    words.map(str::to_lowercase).collect()
 }
 
 /// Returns the sorted replacements that turn `base` into `other`.
@@ -317,55 +324,63 @@ fn diff_ranges(
 
 #[cfg(test)]
 mod tests {
-    use super::{Overlap, Versions, merge_cell};
+    use super::{Versions, merge_text};
+
+    /// Merges "base|wanted|current". Two results are separated in the same way.
+    fn merge(texts: &str) -> String {
+        let texts: Vec<&str> = texts.split('|').collect();
+        let merged = merge_text(Versions {
+            base: texts[0],
+            wanted: texts[1],
+            current: texts[2],
+        });
+        assert_eq!(merged.has_conflict, merged.own != merged.other);
+        if merged.has_conflict {
+            format!("{}|{}", merged.own, merged.other)
+        } else {
+            merged.own
+        }
+    }
 
     #[test]
-    fn a_merge_keeps_the_words_of_both_sides() {
-        use Overlap::{None, SamePlace, TwoVersions};
+    fn changes_to_different_words_are_both_kept() {
         let cases = [
-            ("a b", "a b c", "z a b", "z a b c", None),
-            ("a b", "a b c", "a y", "a y c", None),
-            ("a b", "x b", "a y", "x y", None),
-            ("a b", "a b c", "a b c", "a b c", None),
-            ("a", "a b", "a b c", "a b c", SamePlace),
-            ("a", "a b c", "a b", "a b c", SamePlace),
-            (
-                "a.",
-                "a. One two.",
-                "a. Six ten.",
-                "a. One two. Six ten.",
-                SamePlace,
-            ),
-            ("a b c", "a c", "a x c", "a x c", SamePlace),
-            ("a b c d", "a b x c d", "a d", "a b x c d", SamePlace),
-            (
-                "a\n[b]\nc d\ne",
-                "a\ne",
-                "a\n[b]\nc x d\ne",
-                "a\n[b]\nc x d\ne",
-                SamePlace,
-            ),
-            ("a b", "a x", "a y", "a x / y", TwoVersions),
-            ("a b", "x y z", "c d b", "x y z / c d b", TwoVersions),
-            ("", "Mine", "Theirs", "Mine / Theirs", TwoVersions),
-            (
-                "a",
-                "a one two six",
-                "a one ten six",
-                "a one two / ten six",
-                TwoVersions,
-            ),
-            ("a.", "a.x", "a", "a x", None),
-            ("- a", "- a<br>- b", "- a z", "- a z<br>- b", SamePlace),
-            ("a b", "a new b", "a new c", "a new c", SamePlace),
+            ("a b|a b c|z a b", "z a b c"),
+            ("a b|a b c|a y", "a y c"),
+            ("a b|x b|a y", "x y"),
+            ("a b|a b c|a b c", "a b c"),
+            ("a|a b|a b c", "a b c"),
+            ("a|a b c|a b", "a b c"),
+            ("|b|b c", "b c"),
+            ("a.|a. One two.|a. Six ten.", "a. One two. Six ten."),
+            ("- a|- a<br>- b|- a z", "- a z<br>- b"),
+            ("a b|a new b|a new c", "a new c"),
+            ("a b c d|a d|a c d", "a d"),
+            ("a\n|a|a\nb\n", "a b\n"),
         ];
-        for (base, wanted, current, text, overlap) in cases {
-            let merged = merge_cell(Versions {
-                base,
-                wanted,
-                current,
-            });
-            assert_eq!((&*merged.value, merged.overlap), (text, overlap));
+        for (texts, expected) in cases {
+            assert_eq!(merge(texts), expected, "{texts}");
+        }
+    }
+
+    #[test]
+    fn changes_to_the_same_word_give_two_results() {
+        let cases = [
+            ("a b|a x|z a y", "z a x|z a y"),
+            ("1.5 ms|2.5 ms|1.8 ms", "2.5 ms|1.8 ms"),
+            ("2027-05-12|2027-06-12|2027-05-30", "2027-06-12|2027-05-30"),
+            ("a b c|a c|a x c", "a c|a x c"),
+            ("a b c d|a b x c d|a d", "a b x c d|a d"),
+            ("|My title|Theirs", "My title|Theirs"),
+            ("a|a b|", "a b|"),
+            ("wait ms|wait 4 ms|wait 5 ms", "wait 4 ms|wait 5 ms"),
+            (
+                "a|a one two six|a one ten six",
+                "a one two six|a one ten six",
+            ),
+        ];
+        for (texts, expected) in cases {
+            assert_eq!(merge(texts), expected, "{texts}");
         }
     }
 }

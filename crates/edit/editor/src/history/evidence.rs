@@ -1,0 +1,99 @@
+//! Tells whether a program that has saved a file had seen an edit.
+//!
+//! It had if it keeps some of the edit's new words in their place, even if it has corrected others.
+//! But two authors may also hit on the same word, and a wrong yes loses text, whereas a wrong no only
+//! asks the author. So the kept words must be half of the new ones, or include a rare one.
+
+use crate::merge::Document;
+use crate::merge::match_rows::{Row, list_destinations, match_rows};
+use crate::merge::rows::NEW_TITLE;
+use crate::merge::text::{Versions, list_bare_words};
+use similar::{Algorithm, DiffTag, capture_diff_slices};
+use std::collections::BTreeSet;
+
+/// A word is rare if it has this many letters, and stands nowhere in the file before the edit.
+const RARE_LETTERS_MIN: usize = 5;
+
+/// Returns whether the current version keeps the edit from the base to the wanted one.
+pub fn keeps_edit(documents: Versions<&Document>) -> bool {
+    let old_text = match documents.base {
+        Document::Text(text) => text.clone(),
+        Document::Table(grid) => {
+            let cells = grid.rows.iter().flat_map(Row::values);
+            cells.fold(NEW_TITLE.to_string(), |text, cell| text + "\n" + cell)
+        }
+    };
+    let (mut n_new_letters, mut kept) = (0, Vec::new());
+    for texts in list_edited_texts(documents, &old_text) {
+        for (word, is_kept) in list_new_words(texts) {
+            n_new_letters += word.chars().count();
+            kept.extend(is_kept.then_some(word));
+        }
+    }
+    if kept.is_empty() {
+        return false;
+    }
+
+    let lengths = kept.iter().map(|word| word.chars().count());
+    if 2 * lengths.sum::<usize>() >= n_new_letters {
+        return true;
+    }
+    let old_words = BTreeSet::from_iter(list_bare_words(&old_text));
+    let is_rare =
+        |word: &String| word.chars().count() >= RARE_LETTERS_MIN && !old_words.contains(word);
+    kept.iter().any(is_rare)
+}
+
+/// Returns the versions of each cell that the edit has changed, or of the whole text. A new row may
+/// be a copy of any other, so it is compared with all of the `old_text`.
+fn list_edited_texts<'d>(
+    documents: Versions<&'d Document>,
+    old_text: &'d str,
+) -> Vec<Versions<&'d str>> {
+    let Some(grids) = documents.try_map(Document::as_grid) else {
+        return Vec::from_iter(documents.try_map(Document::as_text));
+    };
+    let rows = grids.map(|grid| &grid.rows);
+    let sources = match_rows(rows.base, rows.wanted);
+    let destinations = list_destinations(&match_rows(rows.wanted, rows.current), sources.len());
+
+    let mut edited = Vec::new();
+    for (index, row) in rows.wanted.iter().enumerate() {
+        let cells = Versions {
+            base: sources[index].map(|source| &rows.base[source]),
+            wanted: Some(row),
+            current: destinations[index].map(|destination| &rows.current[destination]),
+        };
+        for column in row.keys() {
+            let mut texts = cells.map(|row| {
+                row.and_then(|row| row.get(column))
+                    .map_or("", String::as_str)
+            });
+            if cells.base.is_none() {
+                texts.base = old_text;
+            }
+            edited.extend((texts.base != texts.wanted).then_some(texts));
+        }
+    }
+    edited
+}
+
+/// Returns the words that only the wanted text has, and whether the current one keeps them. A word
+/// is in its place if one of its neighbours is the same, too.
+fn list_new_words(texts: Versions<&str>) -> Vec<(String, bool)> {
+    // The two ends of a text count as neighbours.
+    let end = || vec![String::new()];
+    let words = texts.map(|text| [end(), list_bare_words(text), end()].concat());
+    let old_words: BTreeSet<&String> = words.base.iter().collect();
+
+    let mut is_kept = vec![false; words.wanted.len()];
+    for passage in capture_diff_slices(Algorithm::Myers, &words.wanted, &words.current) {
+        if passage.tag() == DiffTag::Equal && passage.old_range().len() > 1 {
+            is_kept[passage.old_range()].fill(true);
+        }
+    }
+    let marked = words.wanted.iter().cloned().zip(is_kept);
+    marked
+        .filter(|(word, _)| !old_words.contains(word))
+        .collect()
+}
