@@ -20,7 +20,7 @@ const SUMMARIES = {
   add: (slide) => `Bring back ${slide}`,
   move: (slide) => `Move ${slide} again`,
   delete: (slide) => `Delete ${slide} again`,
-  hide: (slide) => `Hide ${slide}, which you hid or deleted`,
+  hide: (slide) => `Hide ${slide}. A deleted slide with new words is only hidden`,
 };
 
 /**
@@ -59,7 +59,8 @@ function describeOffer({ deck }, { id, file, changes, choices }) {
     message: describeLoss(file, changes.length + choices.length),
     changes: changes.map((change) => summarize(deck.slides, change)),
     choices,
-    note: "Putting them back keeps the other changes of that program.",
+    note: "“Put it back” keeps the other changes of that program. “Leave it out” keeps the file " +
+      "as it is now.",
     fixes: [
       { label: "Put it back", run: putBack },
       { label: "Leave it out", run: () => deck.edit(() => ({ do: "discard_overwritten", id })) },
@@ -116,10 +117,10 @@ function drawChoice(choice) {
     return option;
   };
   const place = choice.slide === null ? "" : ` on “${choice.slide}”`;
-  const legend = make("legend", {}, `Both have changed the same words${place}. Choose a version:`);
+  const legend = make("legend", {}, `Its words differ from yours${place}. Choose a version:`);
   const own = drawOption("Mine", true, choice.own);
   const other = drawOption("The other", false, choice.other);
-  return make("li", {}, make("fieldset", {}, legend, own, other));
+  return make("li", { class: "choice" }, make("fieldset", {}, legend, own, other));
 }
 
 /** @param {MarkedText} marked */

@@ -21,6 +21,8 @@ let last;
 let overlay = null;
 /** The notice about overwritten edits. @type {HTMLElement | null} */
 let notice = null;
+/** A reload ends full screen, but the audience is still there. */
+const wasFullScreen = !!JSON.parse(stored(MARK) || "{}").isFullScreen;
 /** The pages before a slide was added. @type {string[] | undefined} */
 let known;
 
@@ -35,7 +37,8 @@ const reload = () => {
   const open = [...document.querySelectorAll("details[open][id]")].map(({ id }) => id);
   const focused = /** @type {HTMLElement | null} */ (document.activeElement);
   const focus = focused && selectorOf(focused);
-  stored(MARK, JSON.stringify({ open, focus, scroll: [scrollX, scrollY] }));
+  const isFullScreen = !!document.fullscreenElement;
+  stored(MARK, JSON.stringify({ open, focus, scroll: [scrollX, scrollY], isFullScreen }));
   // On `pagehide`, the page stores its state in its address. This has to happen before the
   // reload.
   dispatchEvent(new Event("pagehide"));
@@ -176,7 +179,7 @@ const hideFromAudience = () => {
   const isAudience = !!document.querySelector("[data-window=audience] [name=synod-talk]");
   const isFull = !!document.fullscreenElement || matchMedia("(display-mode: fullscreen)").matches;
   if (overlay) overlay.hidden = isAudience || (isFull && !last?.errors);
-  if (notice) notice.hidden = isAudience || isFull;
+  if (notice) notice.hidden = isAudience || isFull || wasFullScreen;
 };
 for (const type of ["fullscreenchange", "resize", "message"]) {
   addEventListener(type, hideFromAudience);
