@@ -36,7 +36,7 @@ pub fn refuse(workspace: &mut Workspace, request: &Value) -> Value {
     response
 }
 
-fn set_cell_request(slide: &Value, column: &str, text: &str) -> Value {
+pub fn set_cell_request(slide: &Value, column: &str, text: &str) -> Value {
     let before = slide["cells"][column].as_str().unwrap_or_default();
     json!({
         "do": "set_cell", "slide": slide["id"], "column": column, "before": before, "text": text,

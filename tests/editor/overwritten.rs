@@ -1,7 +1,7 @@
 //! When another program saves an older copy of a file, all edits that it lacks are offered back.
 
 use crate::commands::watch::read_status;
-use crate::editor::cells::{read_all, read_slide, refuse, save};
+use crate::editor::cells::{read_all, read_slide, refuse, save, set_cell_request};
 use crate::editor::other_programs::{
     ROWS, TABLE_FILES, edit_second_slide, open_table, read_outline, read_rows, save_outside,
     save_rows,
@@ -71,6 +71,27 @@ fn put_back(workspace: &mut Workspace) {
 fn leave_out(workspace: &mut Workspace) {
     answer(workspace, "discard_overwritten", || false);
     assert_eq!(read_offers(workspace), [""; 0]);
+}
+
+#[test]
+fn similar_words_are_no_correction_in_a_copy_that_lacks_a_later_edit() {
+    let mut workspace = open_table(TABLE);
+    type_text(&mut workspace, "b Wait 5 minutes");
+    let third = read_slide(&mut workspace, 2);
+    save(
+        &mut workspace,
+        &set_cell_request(&third, "subtitle", "c and more"),
+    );
+    save_rows(
+        &mut workspace,
+        TABLE,
+        &ROWS.replace("Two,b", "Two,b Wait 10 minutes"),
+    );
+    let offers = read_offers(&mut workspace).join("\n");
+    assert!(
+        offers.contains("and more") && offers.contains('5'),
+        "{offers}"
+    );
 }
 
 /// Returns the workspace of a new `synod watch`, after the files have changed in the meantime.

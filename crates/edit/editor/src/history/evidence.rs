@@ -14,8 +14,16 @@ use std::collections::BTreeSet;
 /// A word is rare if it has this many letters, and stands nowhere in the file before the edit.
 const RARE_LETTERS_MIN: usize = 5;
 
+/// How many of the new words of an edit a save has to keep.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Proof {
+    /// Enough to show that it has corrected the others.
+    SomeWords,
+    AllWords,
+}
+
 /// Returns whether the current version keeps the edit from the base to the wanted one.
-pub fn keeps_edit(documents: Versions<&Document>) -> bool {
+pub fn keeps_edit(documents: Versions<&Document>, proof: Proof) -> bool {
     let old_text = match documents.base {
         Document::Text(text) => text.clone(),
         Document::Table(grid) => {
@@ -34,8 +42,11 @@ pub fn keeps_edit(documents: Versions<&Document>) -> bool {
         return false;
     }
 
-    let lengths = kept.iter().map(|word| word.chars().count());
-    if 2 * lengths.sum::<usize>() >= n_new_letters {
+    let n_kept_letters: usize = kept.iter().map(|word| word.chars().count()).sum();
+    if proof == Proof::AllWords {
+        return n_kept_letters == n_new_letters;
+    }
+    if 2 * n_kept_letters >= n_new_letters {
         return true;
     }
     let old_words = BTreeSet::from_iter(list_bare_words(&old_text));

@@ -16,7 +16,7 @@
 //!
 //! An offer follows from the versions and their parents, so it is the same after a restart.
 
-use crate::history::evidence::keeps_edit;
+use crate::history::evidence::{Proof, keeps_edit};
 use crate::history::versions::{Source, Version, VersionList};
 use crate::merge::grid::Grid;
 use crate::merge::match_rows::{list_destinations, match_rows};
@@ -89,21 +89,39 @@ impl FileLog {
 
     /// Returns the version from which the last one, which says `saved`, has come.
     fn find_origin(&self, merger: &FileMerger<'_>, saved: &Document) -> Option<&Version> {
+        let all = self.versions.as_slice();
         let closest = self.versions.list_closest_to_last().into_iter();
-        let closest = closest.filter_map(|index| {
-            let version = &self.versions.as_slice()[index];
-            Some((version, version.read(merger.is_table())?))
-        });
-        let origin = closest.reduce(|older, newer| {
-            let ((_, base), (_, wanted)) = (&older, &newer);
-            let documents = Versions {
-                base,
-                wanted,
-                current: saved,
-            };
-            if keeps_edit(documents) { newer } else { older }
-        });
-        origin.map(|(version, _)| version)
+        let closest = Vec::from_iter(
+            closest.filter_map(|index| Some((&all[index], all[index].read(merger.is_table())?))),
+        );
+        let choose = |proof_of_edit: Proof| {
+            let origin = closest.iter().reduce(|older, newer| {
+                let documents = Versions {
+                    base: &older.1,
+                    wanted: &newer.1,
+                    current: saved,
+                };
+                let proof = match newer.0.source {
+                    Source::Editor => proof_of_edit,
+                    Source::Other => Proof::SomeWords,
+                };
+                if keeps_edit(documents, proof) {
+                    newer
+                } else {
+                    older
+                }
+            });
+            origin.map(|(version, _)| *version)
+        };
+
+        // A copy that lacks a later edit is old in any case, so similar words may be chance.
+        let origin = choose(Proof::SomeWords)?;
+        let is_latest = origin.number == all[all.len() - 2].number;
+        if is_latest {
+            Some(origin)
+        } else {
+            choose(Proof::AllWords)
+        }
     }
 
     /// Describes what the file, which now has these `bytes`, lacks of the overwritten edits.

@@ -123,7 +123,7 @@ impl History {
         offer: Option<ClosedOffer>,
     ) {
         let earlier = self.undo_stack.iter().rev().map(|entry| &entry.changes);
-        let changes = PackedChanges::new(changes, earlier);
+        let changes = PackedChanges::new(changes, &Vec::from_iter(earlier));
         self.undo_stack.push(Arc::new(Entry {
             label,
             changes,
@@ -221,7 +221,7 @@ impl History {
             validate_reverted_deck(&mut transaction)?;
         }
         let reverted = transaction.commit(write)?;
-        let mut packed = PackedChanges::new(&reverted, [&entry.changes].into_iter());
+        let mut packed = PackedChanges::new(&reverted, &[&entry.changes]);
         // It keeps the chunks that the reverted entry has brought.
         packed.n_bytes = packed.n_bytes.max(entry.changes.n_bytes);
         from.pop();

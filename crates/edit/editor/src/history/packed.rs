@@ -28,14 +28,11 @@ struct PackedChange {
 
 impl PackedChanges {
     /// Packs `changes`, given the `earlier` ones with the newest first.
-    pub fn new<'e>(
-        changes: &[FileChange],
-        earlier: impl Iterator<Item = &'e PackedChanges> + Clone,
-    ) -> PackedChanges {
+    pub fn new(changes: &[FileChange], earlier: &[&PackedChanges]) -> PackedChanges {
         let mut pool = ChunkPool::default();
         let mut files = Vec::new();
         for change in changes {
-            let mut earlier = earlier.clone().flat_map(|changes| &changes.files);
+            let mut earlier = earlier.iter().flat_map(|changes| &changes.files);
             if let Some(last) = earlier.find(|last| last.name == change.name) {
                 let versions = last.before.iter().chain(&last.after);
                 pool.chunks.extend(versions.flatten().cloned());
@@ -105,9 +102,9 @@ mod tests {
             }]
         };
 
-        let first = PackedChanges::new(&change("a", "a b"), [].into_iter());
+        let first = PackedChanges::new(&change("a", "a b"), &[]);
         let changes = change("a b", "a b and more");
-        let second = PackedChanges::new(&changes, [&first].into_iter());
+        let second = PackedChanges::new(&changes, &[&first]);
         assert_eq!(second.unpack(), changes);
         assert!(second.n_bytes < 5 * CHUNK_BYTES_MIN, "{}", second.n_bytes);
     }
