@@ -42,11 +42,11 @@
       const card = cards.find(({ actor }) => actor.contains(one.text));
       // A label begins at the very edge of an area, and Firefox adds 2 pixels around its letters.
       const slack = card?.actor.querySelector('.area') ? 3 : undefined;
-      // A tag may stand just above or below a card that has no room for it.
+      // A tab stands on the edge of its card.
       const reach = (one.bottom - one.top) * 1.7;
       const own = card && one.text.closest('.tag') ? { ...card, top: card.top - reach, bottom: card.bottom + reach } : card;
       if (card?.actor.querySelector('.panel, .area') && !one.text.closest('.bubble, .badge') && !within(one, own, slack)) bad.push(`${one.says} leaves its card`);
-      // Unless a bracket joins them, the sign of a broken claim sits on the ring of an actor.
+      // Unless a band joins them, the sign of a broken claim sits on the ring of an actor.
       const isOnRing = one.text.closest('.blame') && (one.says === '!' || svg.querySelectorAll('.culprit').length === one.text.closest('.blame').querySelectorAll('.sign').length);
       // A replaced value, a callout, the label of an outline, the reason for a refusal and the name that heads a list stand among an actor's values, so only shapes are in their way.
       const others = isOnRing || one.text.closest('.replaced, .old, .reason, .callouts, .set-label, .roles, .tally, .wall')

@@ -94,6 +94,16 @@ fn similar_words_are_no_correction_in_a_copy_that_lacks_a_later_edit() {
     );
 }
 
+#[test]
+fn a_copy_that_was_read_during_an_edit_is_no_correction() {
+    let mut workspace = open_table(TABLE);
+    type_text(&mut workspace, "b Gamma gets half. Delta drains.");
+    let rows = ROWS.replace("Two,b", "Two,b Gamma has half.");
+    save_rows(&mut workspace, TABLE, &rows);
+    let offers = read_offers(&mut workspace).join("\n");
+    assert!(offers.contains("Delta drains"), "{offers}");
+}
+
 /// Returns the workspace of a new `synod watch`, after the files have changed in the meantime.
 pub fn restart(workspace: &Workspace, saved: &[(&str, &str)]) -> Workspace {
     let log = EditLog::from_json(&workspace.edit_log().to_json());

@@ -55,10 +55,10 @@ fn a_callout_on_a_list_points_at_the_entry_that_has_changed() {
 }
 
 #[test]
-fn a_callout_that_has_to_stand_at_another_value_names_its_own() {
+fn a_callout_has_only_the_words_of_its_author() {
     let lesson = ["picture", "marker", "--content", "lessons/snapshot"];
     let (svg, _) = stdout_and_stderr(&run_synod(Path::new(env!("SYNOD_ROOT")), &lesson));
-    assert!(svg.contains("✓ recorded: stays 3"));
+    assert!(svg.contains(">✓ stays 3<") && !svg.contains("recorded: stays"));
 }
 
 #[test]

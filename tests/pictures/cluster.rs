@@ -1,4 +1,4 @@
-//! Tests the wires, arrows, brackets and verdicts of pictures with several actors in each role.
+//! Tests the wires, arrows, bands and verdicts of pictures with several actors in each role.
 
 use crate::pictures::colours::make_deck;
 use draw::frame::Frame;
@@ -96,23 +96,42 @@ fn arrowheads_at_one_card_are_apart_and_their_label_covers_no_other() {
 
 #[test]
 #[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
-fn brackets_that_share_an_actor_do_not_meet() {
+fn bands_that_share_an_actor_overlap_there_and_their_names_keep_clear() {
     let keys = r#"do = "chair 1", until = "rest", arrows = [], callouts = { "voter 1, voter 2" = "old", "voter 2, voter 3" = "new" }"#;
     for viewport in [WIDE, TALL] {
-        let (occupied, _) = place(keys, viewport);
-        let mut brackets = solid_lines(&occupied);
-        brackets.retain(|line| line.points.len() == 4);
-        let bounds = brackets.iter().filter_map(|bracket| {
-            let corners = bracket.points.iter().copied().map(Rect::from_point);
-            corners.reduce(Rect::union)
-        });
-        let [old, new] = Vec::from_iter(bounds)[..] else {
-            panic!("{brackets:?}");
+        let (occupied, layout) = place(keys, viewport);
+        let [old, new] = Vec::from_iter(occupied.bands.iter().map(|band| band.area))[..] else {
+            panic!("{:?}", occupied.bands);
         };
+        let voters = layout.actor_rects().skip(3).take(3);
+        let held = voters.map(|card| [old, new].map(|band| band.contains(card)));
+        assert_eq!(
+            Vec::from_iter(held),
+            [[true, false], [true, true], [false, true]]
+        );
 
-        assert!(old.gap_to(new) > 4, "{old:?}, {new:?}");
+        assert!(old.contains(area_of(&occupied, "old")) && new.contains(area_of(&occupied, "new")));
         assert!(!area_of(&occupied, "old").overlaps(new, 0));
         assert!(!area_of(&occupied, "new").overlaps(old, 0));
+    }
+}
+
+#[test]
+#[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
+fn a_callout_on_one_row_of_the_lanes_is_a_band_across_them() {
+    let keys = r#"do = "chair 1", until = "rest", arrows = [], callouts = { "chair 1, voter 1, clerk 1" = "one" }"#;
+    for viewport in [WIDE, TALL] {
+        let (occupied, layout) = place(keys, viewport);
+        let band = occupied.bands[0].area;
+        for actor in layout.actors() {
+            let card = layout.whole_rect(actor);
+            let is_member = actor.number == 1;
+            assert_eq!(
+                [band.contains(card), band.overlaps(card, 0)],
+                [is_member; 2]
+            );
+        }
+        assert!(band.contains(area_of(&occupied, "one")));
     }
 }
 
@@ -132,13 +151,17 @@ fn a_callout_does_not_lie_between_two_cards() {
 
 #[test]
 #[cfg_attr(not(feature = "tools"), ignore = "takes seconds: tests/run")]
-fn a_verdict_stands_at_the_bracket_of_those_who_disagree() {
+fn a_verdict_stands_on_the_band_of_those_who_disagree() {
     let keys = r#"do = "clerk 1", until = "rest", arrows = []"#;
     for viewport in [WIDE, TALL] {
         let (occupied, layout) = place(keys, viewport);
         let verdict = area_of(&occupied, "≠ split");
-        let lines = solid_lines(&occupied);
-        assert!(lines.iter().any(|line| line.crosses(verdict.grown(2))));
+        assert!(
+            occupied
+                .bands
+                .iter()
+                .any(|band| band.area.contains(verdict))
+        );
 
         let nearest = layout
             .actors()

@@ -188,6 +188,41 @@ fn changed_actors_are_outlined_and_keep_their_old_values() {
     assert_eq!(replaced.matches("was v1").count(), 2, "{replaced}");
 }
 
+#[test]
+fn a_long_old_value_is_struck_out_at_its_successor() {
+    let protocol = COMMITTEE.replace("holds v{round}", "holds {round} steps");
+    let frame = last_frame_of(&protocol, &committee(""));
+    let (_, replaced) = frame.split_once("class=\"replaced\"").expect("it has them");
+    assert_eq!(
+        replaced.matches("class=\"strike\"").count(),
+        2,
+        "{replaced}"
+    );
+    assert!(
+        replaced.contains("aria-label=\"was 1 steps\""),
+        "{replaced}"
+    );
+}
+
+#[test]
+fn only_a_count_to_a_fixed_number_from_two_to_seven_is_a_row_of_dots() {
+    for (needed, dots) in [
+        ("1", None),
+        ("2", Some([2, 2])),
+        ("{count(members) + 4}", Some([7, 2])),
+        ("8", None),
+        ("{count(votes) + 2}", None),
+    ] {
+        let label = format!("\"votes {{count(votes)}}/{needed}\"");
+        let frame = last_frame_of(&COMMITTEE.replace("\"votes\"", &label), &committee(""));
+        let found = frame.split_once("dots counts").map(|(_, rest)| {
+            let (row, _) = rest.split_once("</g>").expect("it ends");
+            ["<circle", "\"filled\""].map(|part| row.matches(part).count())
+        });
+        assert_eq!(found, dots, "{needed}");
+    }
+}
+
 /// Left of the first value is its shape, and right of it is the column of the second.
 #[test]
 fn an_old_value_stays_in_its_column() {
@@ -224,7 +259,7 @@ fn an_outline_has_members_of_several_roles() {
         "add m to votes\n        add self to votes",
     );
     let frame = last_frame_of(&protocol, &committee("outline = [\"votes\"]"));
-    // No bracket could join the chair and the two members that agree.
+    // No band could join the chair and the two members that agree.
     assert_eq!(frame.matches("member-halo").count(), 3, "{frame}");
 }
 

@@ -17,17 +17,14 @@ use scene::picture::frames::moment::Moment;
 use std::sync::Arc;
 use support::deck::try_build;
 
-/// The widest gap between a label and its bracket or pointer.
+/// The widest gap between a label and its pointer.
 const LINE_GAP_MAX: i32 = 8;
 
 /// Describes each text that another text, a shape or a token covers, and each that a line strikes
 /// through.
 fn list_faults(Occupied { items, lines, .. }: &Occupied) -> Vec<String> {
     let mut faults = Vec::new();
-    let texts: Vec<&Item> = items
-        .iter()
-        .filter(|it| matches!(it.kind, ItemKind::Text | ItemKind::Plate))
-        .collect();
+    let texts: Vec<&Item> = items.iter().filter(|it| it.kind.has_words()).collect();
     for (index, Item { area, kind, text }) in texts.iter().enumerate() {
         let covered = (texts[..index].iter()).filter(|it| it.area.overlaps(*area, -1));
         faults.extend(covered.map(|it| format!("“{text}” covers “{}”", it.text)));
@@ -109,7 +106,7 @@ fn list_callouts_on_cells(occupied: &Occupied, moment: Moment<'_>) -> Vec<String
 }
 
 /// Describes each callout or name of a set that runs on from a heading, is nearer to other actors
-/// than to its own or to its line, or is far from its bracket.
+/// than to its own or to its line, or is outside its band.
 fn list_stray_labels(occupied: &Occupied, layout: &Layout, moment: Moment<'_>) -> Vec<String> {
     let callouts = moment.overlay.callouts.iter();
     let callouts = callouts.map(|it| (&it.text, &it.actors, it.register.is_none()));
@@ -132,11 +129,6 @@ fn list_stray_labels(occupied: &Occupied, layout: &Layout, moment: Moment<'_>) -
         if lines.any(|line| line.crosses(area.grown(LINE_GAP_MAX))) {
             continue;
         }
-        let is_bracket = |members: &[Actor]| {
-            members.len() > 1
-                && members.iter().all(|it| it.role == members[0].role)
-                && layout.shapes().note_side(members[0].role).is_some()
-        };
         let is_own = |actor: &Actor| named.iter().any(|it| it.1.contains(actor));
         let gap_to = |actor: Actor| layout.whole_rect(actor).gap_to(*area);
         let own_gap = layout.actors().filter(is_own).map(gap_to).min();
@@ -145,13 +137,10 @@ fn list_stray_labels(occupied: &Occupied, layout: &Layout, moment: Moment<'_>) -
         if !is_at_value && own_gap > layout.actors().map(gap_to).min() {
             faults.push(format!("“{text}” is nearer to another actor"));
         }
-        // Brackets of other sets may lie between a label and its own.
-        let reach = LINE_GAP_MAX + layout.font().value_size;
-        let mut lines = occupied.lines.iter().filter(|line| !line.is_faint);
-        if named.iter().all(|it| it.2 && is_bracket(it.1))
-            && !lines.any(|line| line.crosses(area.grown(reach)))
-        {
-            faults.push(format!("“{text}” is far from its bracket"));
+        let mut bands = occupied.bands.iter();
+        let band = bands.find(|band| named.iter().any(|it| *it.1 == band.members));
+        if named.len() == 1 && band.is_some_and(|band| !band.area.grown(1).contains(*area)) {
+            faults.push(format!("“{text}” is outside its band"));
         }
     }
     faults
@@ -320,7 +309,7 @@ fn no_text_of_a_lesson_is_covered_struck_through_or_lost() {
         }
     }
     // Where there is no room at all, a label takes any free place. That has to stay rare.
-    let is_stray = |it: &String| it.ends_with("its bracket") || it.ends_with("another actor");
+    let is_stray = |it: &String| it.ends_with("its band") || it.ends_with("another actor");
     let (strays, faults): (Vec<_>, Vec<_>) = faults.into_iter().partition(is_stray);
     assert!(strays.len() <= 12, "{}", strays.join("\n"));
     println!("frames and those with notes: {counts:?}");

@@ -70,10 +70,14 @@ fn find_text(occupied: &Occupied, text: &str) -> Rect {
 }
 
 #[test]
-fn the_tag_of_a_crashed_actor_is_inside_its_row() {
+fn the_tab_of_a_crashed_actor_is_on_the_upper_edge_of_its_row() {
     let (occupied, layout) = place_story();
     let tag = find_text(&occupied, "crashed");
-    assert!(layout.actor_rects().any(|row| row.contains(tag)), "{tag:?}");
+    let rows = Vec::from_iter(layout.actor_rects().filter(|row| row.overlaps(tag, 0)));
+    assert!(
+        matches!(rows[..], [row] if tag.top() < row.top()),
+        "{tag:?}, {rows:?}"
+    );
 }
 
 #[test]
@@ -115,16 +119,17 @@ fn arrange_large_clusters(viewport: Viewport) -> [(Arc<Layout>, Vec<Vec<Rect>>);
 }
 
 #[test]
-fn a_large_cluster_is_a_table_at_any_height_and_most_room_is_where_most_wires_cross() {
-    for height in [240, 340, 456] {
+fn a_large_cluster_is_a_table_only_if_it_is_low_and_most_room_is_where_most_wires_cross() {
+    for (height, is_table) in [(240, true), (260, true), (390, false), (456, false)] {
         for (layout, lanes) in arrange_large_clusters(Viewport { height, ..WIDE }) {
             let headers = Vec::from_iter(layout.shapes().headers());
-            assert!(headers.len() >= 7, "{height}: {headers:?}");
+            assert_eq!(headers.len() >= 7, is_table, "{height}: {headers:?}");
+
             for [one, next] in headers.array_windows() {
                 assert!(one.gap_to(*next) >= 12, "{one:?}, {next:?}");
             }
             for (card, lane) in layout.cards().iter().zip(&lanes).skip(1) {
-                for slot in &card.slots {
+                for slot in card.slots.iter().filter(|slot| slot.name.is_none()) {
                     let x = lane[0].x + slot.value.x;
                     assert!(headers.iter().any(|header| header.x == x), "{x}");
                 }

@@ -43,7 +43,7 @@ pub async fn arc_labels_keep_their_arrows_readable(browser: &mut Browser) {
     expect_in_picture(browser, is_cross).await;
 }
 
-/// The name of a role keeps away from a tag, and the name of a set is below its bracket.
+/// The name of a role keeps away from a tag, and the name of a set is below its cards.
 pub async fn phone_labels_stay_with_what_they_name(browser: &mut Browser) {
     browser.set_viewport(390, 664).await;
     open_scene(browser, "quorums/write-back", 5).await;
@@ -51,17 +51,18 @@ pub async fn phone_labels_stay_with_what_they_name(browser: &mut Browser) {
     expect_in_picture(browser, is_apart).await;
 
     open_scene(browser, "quorums/formula", 2).await;
-    let is_below = "boxes('.set-label')[0]?.top > boxes('.set .bracket')[0]?.top";
+    let is_below = "boxes('.set-label text')[0]?.top > boxes('.boxed')[1]?.bottom - 2";
     expect_in_picture(browser, is_below).await;
 }
 
-/// No button covers "leader", and no bracket compares equal balances.
+/// No button covers "leader", and no band compares equal balances.
 pub async fn phone_cards_keep_their_meaning(browser: &mut Browser) {
     browser.set_viewport(390, 664).await;
     open_scene(browser, "raft/behind", 6).await;
-    let is_above = "boxes('.else .panel')[0]?.bottom < boxes('.tag')[0]?.top + 2";
-    expect_in_picture(browser, is_above).await;
-    expect_in_picture(browser, "boxes('.sign').length === 0").await;
+    let is_apart = "((button, tab) => button?.top > tab?.bottom - 2 || button?.right < tab?.left)
+        (boxes('.else .panel')[0], boxes('.tag')[0])";
+    expect_in_picture(browser, is_apart).await;
+    expect_in_picture(browser, "boxes('.sign, .blame .set-band').length === 0").await;
 }
 
 /// No wire lies between opposite arrows, or under the label of an arc.

@@ -59,9 +59,15 @@ pub async fn bystanders_keep_their_colours(browser: &mut Browser) {
     let bystanders = paints_of(browser, ".recedes[data-role=server]").await;
     assert_eq!(bystanders.len(), 1, "{bystanders:?}");
 
+    let rim =
+        "((style) => style.stroke === style.fill && style.strokeOpacity)(getComputedStyle(it))";
+    let rims = map_elements(browser, ".recedes[data-role=server] .shape", rim).await;
+    assert_eq!(rims[0], json!("1"));
+
     map_elements(browser, ".recedes", "it.classList.remove('recedes')").await;
     let plain = paints_of(browser, r#"[data-actor="server 6"]"#).await;
-    assert_eq!(bystanders, plain);
+    let colour = plain[0].strip_suffix(" 1").expect("it is opaque");
+    assert_eq!(bystanders, [format!("{colour} 0.28")]);
 }
 
 /// The client is not lit either, but it can be clicked.
@@ -176,9 +182,9 @@ pub async fn outline_joins_actors_of_several_roles(browser: &mut Browser) {
     open_at_beat(browser, &deck, 1, 1).await;
     let is_inside = "{
       const { x, y } = new DOMPoint().matrixTransform(it.getScreenCTM());
-      return [...document.querySelectorAll('main > figure > .stage .member-halo')]
-        .map((halo) => halo.getBoundingClientRect())
-        .some((halo) => halo.left < x && x < halo.right && halo.top < y && y < halo.bottom);
+      return [...document.querySelectorAll('main > figure > .stage .set-band')]
+        .map((band) => band.getBoundingClientRect())
+        .some((band) => band.left < x && x < band.right && band.top < y && y < band.bottom);
     }";
     let are_inside = map_elements(browser, "main > figure > .stage .badge", is_inside).await;
     assert_eq!(are_inside, json!([false, true, true]));
@@ -300,7 +306,7 @@ pub async fn answers_stand_below_the_text(browser: &mut Browser) {
     assert_eq!(seen, expected);
 }
 
-/// Two majorities have brackets beside their acceptors, and the one that is in both refuses in red.
+/// Two majorities have bands behind their acceptors, and the one that is in both refuses in red.
 pub async fn majorities_are_outlined_and_overlap(browser: &mut Browser) {
     browser.resize_window(1400, 860).await;
     open_scene(browser, "paxos/large", 3).await;
@@ -325,16 +331,10 @@ pub async fn majorities_are_outlined_and_overlap(browser: &mut Browser) {
         return top < own.bottom && own.top < bottom;
       }).map((actor) => actor.dataset.actor.at(-1)).join('');
     }";
-    let members = map_elements(browser, "main > figure > .stage .set .bracket", level_with).await;
+    let members = map_elements(browser, "main > figure > .stage .set .set-band", level_with).await;
     assert_eq!(members, json!(["12", "23"]));
-    let labels = map_elements(
-        browser,
-        "main > figure > .stage .set-label",
-        "it.textContent",
-    )
-    .await;
     let labelled = map_elements(browser, "main > figure > .stage .set-label", level_with).await;
-    assert_eq!([&labels[0], &labelled[0]], ["in both", "2"]);
+    assert_eq!(labelled, json!(["1", "3"]));
 
     go_to_beat(browser, 6).await;
     let refusals = map_elements(browser, ".refusal[data-message]", "it.dataset.from").await;

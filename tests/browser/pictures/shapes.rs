@@ -240,10 +240,10 @@ pub async fn values_that_break_a_claim_are_joined(browser: &mut Browser) {
             let at = format!("slide {state} at {width}×{height}");
             let blamed = map_elements(browser, ".blamed[data-value]", "it.dataset.value").await;
             assert_eq!(blamed, json!(["milk", "tea"]), "{at}");
-            // Where no bracket can join them, each has a sign of its own.
-            let has_bracket = "!!document.querySelector('.layer .blame > path').getAttribute('d')";
-            let has_bracket = browser.eval(has_bracket).await == true;
-            let signs = if has_bracket { "≠" } else { "≠≠" };
+            // Where no band can join them, each has a sign of its own.
+            let has_band = "!!document.querySelector('.layer .blame .set-band')";
+            let has_band = browser.eval(has_band).await == true;
+            let signs = if has_band { "≠" } else { "≠≠" };
             assert_eq!(browser.text_content(".layer .blame").await, signs, "{at}");
             let rings = map_elements(browser, ".culprit", "1").await;
             assert_eq!(rings, json!([1, 1]), "{at}");

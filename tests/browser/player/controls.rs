@@ -302,7 +302,7 @@ pub async fn restarted_actor_no_longer_looks_crashed(browser: &mut Browser) {
     let protocol = include_str!("../../kept/bank/content/protocols/single.protocol");
     for (picture, part, property) in [
         ("cards", ".panel", "strokeDasharray"),
-        ("shapes", ".crashed", "display"),
+        ("shapes", ".tab[data-for=dead]", "display"),
     ] {
         let key = support::browser::decks::picture_key(picture);
         let scenes = format!(

@@ -365,12 +365,13 @@ pub async fn long_caption_neither_covers_nor_moves_the_picture(browser: &mut Bro
     }
 }
 
-/// On a tablet, the nearest free place for the label is above the next acceptor.
-pub async fn label_of_an_overlap_is_never_above_a_neighbour(browser: &mut Browser) {
-    let are_in_line = "[...document.querySelectorAll('.set-label')]
-        .filter((it) => it.textContent === 'in both')
-        .map((it) => [it, document.querySelector('main > figure > .stage [data-actor=\"acceptor 2\"] .boxed')].map((it) => it.getBoundingClientRect()))
-        .map(([a, b]) => (a.left < b.right && b.left < a.right) || (a.top < b.bottom && b.top < a.bottom))";
+/// Beside the acceptor that two bands share, a name could be that of either.
+pub async fn names_of_bands_keep_clear_of_their_overlap(browser: &mut Browser) {
+    let are_clear = "[...document.querySelectorAll('main > figure > .stage .set-label')]
+        .map((name) => [...document.querySelectorAll('main > figure > .stage .set-band')].filter((band) => {
+          const { x, y, width, height } = name.getBBox();
+          return band.isPointInFill(new DOMPoint(x + width / 2, y + height / 2));
+        }).length)";
     for (width, height) in [(1280, 720), (820, 1180)] {
         browser.set_viewport(width, height).await;
         browser.open("about:blank").await;
@@ -380,7 +381,7 @@ pub async fn label_of_an_overlap_is_never_above_a_neighbour(browser: &mut Browse
         browser
             .wait_for("!!document.querySelector('.set-label')")
             .await;
-        assert_eq!(browser.eval(are_in_line).await, json!([true]), "at {width}");
+        assert_eq!(browser.eval(are_clear).await, json!([1, 1]), "at {width}");
     }
 }
 

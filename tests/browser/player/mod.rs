@@ -70,7 +70,7 @@ in_engine! { chromium, CHROMIUM:
     free_play::empty_registers_show_null_and_minus_one,
     free_play::reason_for_a_refusal_stays_at_its_acceptor,
     free_play::long_caption_neither_covers_nor_moves_the_picture,
-    free_play::label_of_an_overlap_is_never_above_a_neighbour,
+    free_play::names_of_bands_keep_clear_of_their_overlap,
     hints::hint_opens_the_slide_and_long_lists_have_a_tooltip,
     motion::idle_page_requests_no_timers,
     numbers::changing_a_number_updates_picture_and_result,

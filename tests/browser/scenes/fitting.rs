@@ -81,11 +81,11 @@ pub async fn games_are_no_wider_than_a_phone(browser: &mut Browser) {
     }
 }
 
-/// A tally has no background, so the border of its card must not run through it.
-pub async fn tallies_stay_within_their_cards(browser: &mut Browser) {
+/// A tally takes the place of a tab.
+pub async fn tallies_stand_on_the_upper_edges_of_their_cards(browser: &mut Browser) {
     let are_within = "((tallies, cards) => tallies.length > 0 && tallies.every((tally) =>
-        cards.some((card) => card.left <= tally.left && tally.right <= card.right
-            && card.top <= tally.top && tally.bottom <= card.bottom))
+        cards.some((card) => card.left - 6 <= tally.left && tally.right <= card.right + 6
+            && tally.top < card.top && card.top < tally.bottom))
         )(...['main .tally rect', 'main .boxed'].map((parts) =>
             [...document.querySelectorAll(parts)].map((part) => part.getBoundingClientRect())))";
     for (width, height) in [(1280, 800), (390, 720)] {

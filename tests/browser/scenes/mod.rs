@@ -19,7 +19,7 @@ in_engine! { chromium, CHROMIUM:
     fitting::checkboxes_stand_beside_their_rows,
     fitting::open_rule_leaves_hand_in_in_view,
     fitting::games_are_no_wider_than_a_phone,
-    fitting::tallies_stay_within_their_cards,
+    fitting::tallies_stand_on_the_upper_edges_of_their_cards,
     guesses::guess_stays_on_its_slide,
     guesses::hasty_reader_is_asked,
     guesses::only_the_first_guess_counts,
@@ -31,6 +31,6 @@ in_other_engines! {
     exercises::exercise_is_answered_in_the_picture,
     exercises::values_are_typed_on_time_lines,
     fitting::open_rule_leaves_hand_in_in_view,
-    fitting::tallies_stay_within_their_cards,
+    fitting::tallies_stand_on_the_upper_edges_of_their_cards,
     guesses::guess_is_marked_when_the_story_ends,
 }

@@ -33,8 +33,10 @@ const plain = (element) => (element?.textContent || "").trim();
 const TOUCH_RADIUS = 22;
 /** The radius of its visible part, which is small enough to stay off borders and labels. */
 const BUTTON_RADIUS = 9.5;
-/** Where it is on a shape, in parts of the shape's size, upwards and to the left. */
-const BUTTON_OFFSET = -0.38;
+/** How far it is from the centre of a shape upwards and to the left, in parts of its size. */
+const BUTTON_OFFSET = { x: -0.54, y: -0.54 };
+/** The same if a tab may stand above the shape. */
+const LOW_BUTTON_OFFSET = { x: -0.7, y: -0.22 };
 /** On a shape below this size it shrinks, down to a part of its own size. */
 const FULL_BUTTON_SHAPE_MIN = 46;
 const BUTTON_SCALE_MIN = 0.72;
@@ -140,11 +142,14 @@ export class Figure {
     const [dx, dy] = [offset * padded(width), offset * padded(height)];
     move(this.button, x + dx, y + dy);
 
-    // The visible part stays on the rim of a shape, clear of its name and of the card's border.
-    const rim = isShape ? BUTTON_OFFSET : offset;
+    // The visible part stands just outside the ring of a shape.
+    const hasTabOnTop = !!find(".tags", this.element) && !!find(".boxed, .value", this.element);
+    const isBelowTab = hasTabOnTop && Math.abs(slots.area.x - x) <= 1;
+    const onShape = isBelowTab ? LOW_BUTTON_OFFSET : BUTTON_OFFSET;
+    const rim = isShape ? onShape : { x: offset, y: offset };
     const scale = Math.max(BUTTON_SCALE_MIN, Math.min(1, height / FULL_BUTTON_SHAPE_MIN));
     const [, ...visible] = this.button.children;
-    for (const part of visible) move(part, rim * width - dx, rim * height - dy, scale);
+    for (const part of visible) move(part, rim.x * width - dx, rim.y * height - dy, scale);
   }
 
   /**
@@ -316,15 +321,17 @@ export class Figure {
 
 /**
  * Shows the value of a register, as crates/core/draw/src/parts/figure.rs does: as text, or as
- * a row of dots for the members of a set.
+ * a row of dots for the members of a set, or for their count.
  * @type {(label: Element, value: any, words: string) => void}
  */
 function write(label, value, words) {
   if (label.matches(".dots")) {
     const list = Array.isArray(value) ? value : [];
     const dots = findAll("circle", label);
-    dots.forEach((dot, nth) =>
-      dot.classList.toggle("filled", list.some(({ number }) => number === nth + 1)));
+    const isFilled = (/** @type {number} */ nth) => (label.matches(".counts")
+      ? nth < list.length
+      : list.some(({ number }) => number === nth + 1));
+    dots.forEach((dot, nth) => dot.classList.toggle("filled", isFilled(nth)));
     const isMajority = list.length > dots.length / 2;
     find("line", label)?.setAttribute("visibility", isMajority ? "inherit" : "hidden");
   } else {

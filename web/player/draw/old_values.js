@@ -1,6 +1,6 @@
 /**
  * Shows the values that an event of the reader's own run has replaced: before their successors, or
- * else beside their card. The frames of the story have their own, from
+ * else on the nearest edge of their card. The frames of the story have their own, from
  * crates/core/draw/src/frame/replaced.rs.
  *
  * @import { Rect } from "../../shared/api.js"
@@ -11,7 +11,7 @@
 import { find, findAll } from "../../shared/make.js";
 import { fill, word } from "../../shared/words.js";
 import { withDashes } from "../simulation/evaluate.js";
-import { overlaps } from "../../slide/draw/layout.js";
+import { overlaps, toCorner } from "../../slide/draw/layout.js";
 import { move, shape } from "../../slide/draw/shape.js";
 
 /** The gap between an old value and what it stands beside. */
@@ -25,18 +25,45 @@ function measure(element, layer) {
   return { x: centre.x, y: centre.y, width: width * matrix.a, height: height * matrix.a };
 }
 
+/** The height of an old value on the edge of its card, in font sizes. */
+const PLATE_HEIGHT_EM = 1.3;
+/** The fewest letters of a value that can still be read if it is struck out. Digits cannot. */
+const STRUCK_LETTERS_MIN = 4;
+
 /**
- * Writes a text to the left of an area (-1) or to its right (1), if that covers nothing.
- * @type {(layer: Element, words: string, area: Rect, side: number,
- *   isFree: (place: Rect) => boolean) => boolean}
+ * Writes `1→` before a value, if that covers nothing.
+ * @type {(layer: Element, old: string, value: Rect, isFree: (place: Rect) => boolean) => boolean}
  */
-function writeBeside(layer, words, area, side, isFree) {
-  const text = layer.appendChild(shape("text", { dy: ".35em" }, words));
+function writeBefore(layer, old, value, isFree) {
+  const text = layer.appendChild(shape("text", { dy: ".35em" }, `${old}→`));
   const { width, height } = text.getBBox();
-  const x = area.x + side * (GAP + (area.width + width) / 2);
-  move(text, x, area.y);
-  if (!isFree({ x, y: area.y, width, height: height / 2 })) text.remove();
+  const x = value.x - GAP - (value.width + width) / 2;
+  move(text, x, value.y);
+  if (!isFree({ x, y: value.y, width, height: height / 2 })) text.remove();
   return text.isConnected;
+}
+
+/**
+ * Writes an old value right above or below the new one, if that covers nothing.
+ * @type {(layer: Element, old: string, value: Rect, fontSize: number,
+ *   isFree: (place: Rect) => boolean) => void}
+ */
+function writeAtEdge(layer, old, value, fontSize, isFree) {
+  const isShort = old.replace(/\P{L}/gu, "").length < STRUCK_LETTERS_MIN;
+  const group = layer.appendChild(shape("g", {}));
+  const words = isShort ? fill(word("was"), { value: old }) : old;
+  const text = group.appendChild(shape("text", { dy: ".35em" }, words));
+  const width = text.getBBox().width + fontSize / 2;
+  const size = { x: 0, y: 0, width, height: PLATE_HEIGHT_EM * fontSize };
+  group.prepend(shape("rect", { class: "plate", rx: fontSize / 3, ...toCorner(size) }));
+  const half = size.width / 2 - GAP;
+  if (!isShort) group.append(shape("path", { class: "strike", d: `M${-half} 0H${half}` }));
+
+  const x = value.x + Math.min(0, value.width - size.width) / 2;
+  const offset = (value.height + size.height) / 2 + 2;
+  const place = [-offset, offset].map((dy) => ({ ...size, x, y: value.y + dy })).find(isFree);
+  if (place) move(group, place.x, place.y);
+  else group.remove();
 }
 
 /**
@@ -63,7 +90,7 @@ export function oldValuesOf(layer, figures) {
   };
 
   /** @type {(event: Happening, moment: AnnotatedMoment, layout: Shown, labels: Rect[]) => void} */
-  function drawOldValues(event, moment, { actors, bounds }, labels) {
+  function drawOldValues(event, moment, { actors, tagLetter }, labels) {
     const { me, textsBefore, textsAfter, world: after } = event;
     const textsNow = moment.texts[me.id];
     const [figure, card] = [figures[me.id], actors[me.id].area];
@@ -76,21 +103,18 @@ export function oldValuesOf(layer, figures) {
       const isSet = Array.isArray(after.actors[me.id].registers[register]);
       if (isSet || !find(".chip", label) || old === next || next !== now || old === "–") continue;
 
-      const parts = findAll("text, .shape, [data-fill] > .chip", figure.element);
-      const inCard = parts.map((part) => measure(part, layer));
-      const value = measure(find(".chip", label), layer);
-      const outside = labels.concat(actors.map(({ area }) => area));
-      /** @type {(room: Rect, taken: Rect[]) => (place: Rect) => boolean} */
-      const isFreeIn = (room, taken) => (place) =>
-        Math.abs(place.x - room.x) < (room.width - place.width) / 2 &&
-        !taken.some((area) => overlaps(area, place, 1));
+      const parts = findAll("text, .shape, .dots, [data-fill] > .chip", figure.element)
+        .concat([...layer.children], findAll("main > figure :is(.headers, .roles, .tally) text"));
+      const others = actors.map(({ area }) => area).filter((area) => area !== card);
+      const taken = labels.concat(others, parts.map((part) => measure(part, layer)));
+      const isFree = (/** @type {Rect} */ place) =>
+        Math.abs(place.x - card.x) < (card.width - place.width) / 2 &&
+        !taken.some((area) => area.width && overlaps(area, place, 1));
 
-      if (writeBeside(layer, `${old}→`, value, -1, isFreeIn(card, inCard))) continue;
-      const row = { ...card, y: value.y };
-      const words = fill(word("was"), { value: old });
-      const texts = [...findAll("text", layer), ...findAll("main > figure .headers text")];
-      outside.push(...texts.map((text) => measure(text, layer)));
-      [1, -1].some((side) => writeBeside(layer, words, row, side, isFreeIn(bounds, outside)));
+      const value = measure(find(".chip", label), layer);
+      if (!writeBefore(layer, old, value, isFree)) {
+        writeAtEdge(layer, old, value, tagLetter, isFree);
+      }
     }
   }
 }

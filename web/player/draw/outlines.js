@@ -1,11 +1,11 @@
 /**
- * Marks sets of actors with brackets or halos, in the step that is about them. The frames
+ * Marks sets of actors with bands or halos, in the step that is about them. The frames
  * of the story have their own, from crates/core/draw/src/frame/outline.rs.
  *
  * @import { ActorSlots, Point, Rect } from "../../shared/api.js"
  * @import { Actor, Happening, Moment, Scene, World } from "../types.js"
  * @import { Figure } from "./figure.js"
- * @import { Shown, Wire } from "../../slide/draw/layout.js"
+ * @import { Shown } from "../../slide/draw/layout.js"
  *
  * @typedef {{ members: Actor[], name: string, fill: string | undefined }} Outline
  */
@@ -16,10 +16,10 @@ import { saysSuccess } from "../simulation/sign.js";
 import { overlaps, toCorner } from "../../slide/draw/layout.js";
 import { setData, shape } from "../../slide/draw/shape.js";
 
-/** The gap between a card and its tick, and the width of a halo. */
-const [TICK_GAP, HALO] = [5, 6];
-/** The average width of a bold letter, and the height of a pill. An em is the font size. */
-const [LETTER_WIDTH_EM, PILL_HEIGHT_EM] = [0.58, 1.45];
+/** How far a band reaches beyond its cards, the radius of its corners, and the width of a halo. */
+const [PADDING, CORNER, HALO] = [4, 14, 6];
+/** The average width of a bold letter, and the height of a name. An em is the font size. */
+const [LETTER_WIDTH_EM, NAME_HEIGHT_EM] = [0.56, 1.3];
 
 /**
  * The outlines in a world: the sets of actors that are up, unless they are empty. If a role has
@@ -53,23 +53,33 @@ function findOutlines(scene, world, owners, figures) {
 }
 
 /**
- * The bracket beside some actors of a lane, as in crates/core/draw/src/parts/bracket.rs.
- * @type {(cards: Rect[], side: Point, level: number, letter: number) => Element}
+ * The band behind runs of adjacent cards, as in crates/core/draw/src/parts/band.rs. A strip of some
+ * depth joins them on one side.
+ * @type {(runs: Rect[][], side: Point, depth: number, padding: number) => Element}
  */
-function drawBracket(cards, side, level, letter) {
-  const radius = (level * letter) / 2;
-  /** Its tip, its corner and the end of its bend. @type {(card: Rect, way: number) => string[]} */
-  const bend = ({ x, y, width, height }, way) => {
-    const offset = (way * (side.x ? height : width)) / 4 + (level - 1) * TICK_GAP * 1.5;
-    return [[0, offset], [radius, offset], [radius, offset - way * radius]].map(([out, along]) => (
-      side.x
-        ? `${x + side.x * (width / 2 + TICK_GAP + out)} ${y + along}`
-        : `${x + along} ${y + side.y * (height / 2 + TICK_GAP + out)}`));
-  };
-  const [tip, corner, start] = bend(cards[0], -1);
-  const [lastTip, lastCorner, end] = bend(cards[cards.length - 1], 1);
-  const d = `M${tip}Q${corner} ${start}L${end}Q${lastCorner} ${lastTip}`;
-  return shape("path", { class: "bracket", d });
+function drawBand(runs, side, depth, padding) {
+  const { x, y, width, height } = runs[0][0];
+  const [middle, half] = side.x ? [x, width / 2] : [y, height / 2];
+  const [back, inner, outer] = [-half - padding, half + padding, half + Math.max(padding, depth)]
+    .map((offset) => middle + (side.x + side.y) * offset);
+  /** @type {(card: Rect, way: number) => number} */
+  const endOf = (card, way) =>
+    (side.x ? card.y + way * card.height / 2 : card.x + way * card.width / 2) + way * padding;
+
+  const corners = runs.flatMap((run, nth) => {
+    const [start, end] = [endOf(run[0], -1), endOf(run[run.length - 1], 1)];
+    const [from, to] = [nth ? inner : outer, nth + 1 < runs.length ? inner : outer];
+    return [[from, start], [back, start], [back, end], [to, end]];
+  }).map((corner) => (side.x ? corner : corner.reverse()));
+
+  /** A point near a corner, on the way to the next or the previous one. */
+  const near = (/** @type {number} */ nth, /** @type {number} */ way) =>
+    corners[nth].map((own, axis) => {
+      const distance = corners[(nth + way + corners.length) % corners.length][axis] - own;
+      return own + Math.sign(distance) * Math.min(CORNER, Math.abs(distance) / 2);
+    });
+  const bends = corners.map((corner, nth) => `${near(nth, -1)}Q${corner} ${near(nth, 1)}`);
+  return shape("path", { class: "set-band", d: `M${bends.join("L")}z` });
 }
 
 /** @type {(figure: Figure, slots: ActorSlots, reach: number) => Element} */
@@ -98,54 +108,54 @@ function chooseEvent(scene, past, told, hasEnded) {
 }
 
 /**
- * The name of a set, beyond the bracket beside some cards. If the next lane is in the way, it lies
- * inside the bracket, where the first two of them meet.
- * @type {(name: string, cards: Rect[], side: number, layout: Shown) => SVGElement | undefined}
+ * The area for the name of a band beside a run of its cards, if nothing else is there.
+ * @type {(name: string, run: Rect[], side: Point, layout: Shown) => Rect | undefined}
  */
-function drawName(name, [first, ...others], side, { actors, letter, tagLetter }) {
-  const width = (name.length * LETTER_WIDTH_EM + 1) * tagLetter;
-  const spine = first.x + side * (first.width / 2 + TICK_GAP + letter / 2);
-  const y = (first.y + (others.at(-1) ?? first).y) / 2;
-  const beyond = { x: spine + (side * width) / 2, y, width, height: PILL_HEIGHT_EM * tagLetter };
-  const hasRoom = !actors.some(({ area }) => overlaps(area, beyond, 0));
-  if (!hasRoom && !others.length) return undefined;
-
-  const place = hasRoom ? beyond
-    : { ...beyond, x: spine - (side * width) / 2, y: (first.y + others[0].y) / 2 };
-  const plate = shape("rect", { class: "plate round", rx: place.height / 2, ...toCorner(place) });
-  const label = shape("g", { class: "set-label", "font-size": tagLetter });
-  label.append(hasRoom ? "" : plate, shape("text", { x: place.x, y: place.y, dy: ".35em" }, name));
-  return label;
+function findNameArea(name, run, side, { actors, bounds, tagLetter }) {
+  const [first, last] = [run[0], run[run.length - 1]];
+  const width = (name.length * LETTER_WIDTH_EM + 0.5) * tagLetter;
+  const height = NAME_HEIGHT_EM * tagLetter;
+  const x = (first.x + last.x + side.x * (first.width + width + PADDING)) / 2;
+  const y = (first.y + last.y + side.y * (first.height + height + PADDING)) / 2;
+  const area = { x, y, width, height };
+  const isInside = 2 * Math.abs(x - bounds.x) + width <= bounds.width &&
+    2 * Math.abs(y - bounds.y) + height <= bounds.height;
+  return isInside && !actors.some((it) => overlaps(it.area, area, 0)) ? area : undefined;
 }
 
 /**
- * Returns the brackets and halos, and adds their names to `names`.
+ * Returns the bands and halos, and adds their names to `names`.
  * @type {(outlines: Outline[], figures: Figure[], layout: Shown, names: Element) => Element[]}
  */
 function drawSets(outlines, figures, layout, names) {
-  const { actors, letter } = layout;
+  const { actors, tagLetter } = layout;
   return outlines.map(({ members, name, fill }, nth) => {
     const [first] = members;
     // Without a colour of its own, it has that of its members' role.
-    const group = shape("g", { class: `${figures[first.id].roleClass} set` });
-    setData(group, "fill", fill);
+    const [group, label] = ["set", "set-label"].map((kind) => {
+      const made = shape("g", { class: `${figures[first.id].roleClass} ${kind}` });
+      setData(made, "fill", fill);
+      return made;
+    });
 
     const { side } = actors[first.id];
     if (side && members.every(({ role }) => role === first.role)) {
-      const cards = members.map(({ id }) => actors[id].area);
-      // A bracket around an outsider would seem to include it.
-      const isAdjacent = members.every(({ id }, index) => id === first.id + index);
-      const runs = isAdjacent ? [cards] : cards.map((card) => [card]);
-      group.append(...runs.map((run) => drawBracket(run, side, nth + 1, letter)));
-      // The name is never next to an outsider.
-      if (side.x && outlines.length === 1) {
-        const run = cards.filter((_, index) => members[index].id === first.id + index);
-        const label = drawName(name, run, side.x, layout);
-        if (label) {
-          label.classList.add(figures[first.id].roleClass);
-          setData(label, "fill", fill);
-          names.append(label);
-        }
+      // A run around an outsider would seem to include it.
+      /** @type {Rect[][]} */
+      const runs = [];
+      members.forEach(({ id }, index) => {
+        if (members[index - 1]?.id !== id - 1) runs.push([]);
+        runs[runs.length - 1].push(actors[id].area);
+      });
+      const area = outlines.length === 1 ? findNameArea(name, runs[0], side, layout) : undefined;
+      const least = runs.length > 1 ? 3 * PADDING : 0;
+      const depth = area ? (side.x ? area.width : area.height) + PADDING : least;
+      group.append(drawBand(runs, side, depth, PADDING + 2 * nth));
+      group.dataset.band = label.dataset.band = nth ? "second" : "first";
+      if (area) {
+        const place = { x: area.x, y: area.y, dy: ".35em" };
+        label.setAttribute("font-size", `${tagLetter}`);
+        names.appendChild(label).append(shape("text", place, name));
       }
       return group;
     }
@@ -156,16 +166,6 @@ function drawSets(outlines, figures, layout, names) {
     }
     return group;
   });
-}
-
-/**
- * Whether an arrow passes the place of the bracket below an actor.
- * @type {(layout: Shown, id: number, arrows: Wire[]) => boolean}
- */
-function isUnderArrow({ actors, letter }, id, arrows) {
-  const { side, area } = actors[id];
-  const below = { ...area, y: area.y + (area.height + letter) / 2, height: letter };
-  return !!side?.y && arrows.some((arrow) => arrow.crosses(below));
 }
 
 /**
@@ -188,11 +188,9 @@ export function outlinesOf(layer, names, scene, figures) {
     if (!moment) return layer.replaceChildren();
     const event = own && chooseEvent(scene, moment.past, own.told, own.hasEnded);
     const owners = knower ? [knower] : own ? (event ? [event.me] : []) : scene.actors;
-    const arrows = own?.told?.sent.map(({ from, to }) => layout.wires.between(from, to)) ?? [];
-    // A bracket at one member says no more than the tally. On a phone, one may be in the way.
+    // A band behind one member says no more than the tally.
     const outlines = findOutlines(scene, moment.world, owners, figures)
-      .filter(({ members }) => !event || members.length > 1)
-      .filter(({ members }) => !members.some(({ id }) => isUnderArrow(layout, id, arrows)));
+      .filter(({ members }) => !event || members.length > 1);
     layer.replaceChildren(...drawSets(outlines, figures, layout, names));
   };
 }

@@ -57,19 +57,23 @@ export function reasonOf(layer, figures) {
     layer.replaceChildren();
     for (const value of findAll(".value.decisive")) value.classList.remove("decisive");
     if (!reason?.halves) return;
-    const { event: { me }, halves: [left, right] } = reason;
+    const { event: { me }, halves } = reason;
     const figure = figures[me.id];
     for (const register of reason.registers) figure.labels.get(register)?.classList.add("decisive");
     if (isInLabel) return;
 
     const slot = layout.actors[me.id].reason;
     const { x, y } = slot ?? layout.note;
-    /** @type {(dy: string, words: string) => Element} */
-    const line = (dy, words) => shape("text", { x, y, dy }, words);
+    const words = halves.join(" ");
+    const text = shape("text", { x, y, dy: ".35em" }, slot ? words : `${me.name}: ${words}`);
     layer.setAttribute("font-size", `${layout.tagLetter}`);
-    if (slot) {
-      const plate = shape("rect", { class: "plate", rx: layout.tagLetter / 3, ...toCorner(slot) });
-      layer.append(plate, line("-.25em", left), line(".95em", right));
-    } else layer.append(line(".35em", `${me.name}: ${left} ${right}`));
+    layer.append(text);
+    if (!slot) return;
+
+    // A long name gets smaller letters, because a broken comparison is hard to read.
+    const length = /** @type {SVGTextElement} */ (text).getComputedTextLength();
+    layer.setAttribute("font-size", `${layout.tagLetter * Math.min(1, slot.width / length)}`);
+    const area = { ...slot, width: Math.min(slot.width, length + layout.tagLetter / 2) };
+    layer.prepend(shape("rect", { class: "plate", rx: layout.tagLetter / 3, ...toCorner(area) }));
   };
 }

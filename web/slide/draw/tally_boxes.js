@@ -1,27 +1,32 @@
 /**
- * Shows progress at its owner: a box for each promise or vote that an actor needs, filled for each
- * that it has. A tally takes the place of the actor's tag.
+ * Shows progress at its owner: a dot for each promise or vote that an actor needs, filled for each
+ * that it has. A tally takes the place of the actor's tab.
  *
  * @typedef {Pick<import("../../shared/api.js").PlayerLayout, "actors" | "tagLetter">} Shown
  * @typedef {{ label: string, count: number, needed: number }} Tally
  */
 import { move, setData, shape } from "./shape.js";
 
+/** The height of a tab, its padding at each side and the radius of a dot, in font sizes. */
+const [TAB_HEIGHT, TAB_PADDING, DOT_RADIUS] = [1.2, 0.45, 0.34];
+
 /**
  * Returns the offset that centres it.
  * @type {(group: Element, tally: Tally, letter: number) => number}
  */
 function drawTally(group, { label, count, needed }, letter) {
-  const place = { x: -0.2 * letter, dy: ".35em" };
+  const place = { x: -0.15 * letter, dy: ".35em" };
   const text = /** @type {SVGTextElement} */ (shape("text", place, label));
-  const side = 0.8 * letter;
-  const boxes = Array.from({ length: needed }, (_, nth) => shape("rect", {
-    x: nth * letter + 2, y: -side / 2, width: side, height: side, rx: side / 5,
-    class: nth < count ? "filled" : "",
+  const dots = Array.from({ length: needed }, (_, nth) => shape("circle", {
+    cx: (nth + 0.5) * letter, r: DOT_RADIUS * letter, class: nth < count ? "filled" : "",
   }));
   group.setAttribute("aria-label", `${label} ${count}/${needed}`);
-  group.append(text, ...boxes);
-  return (text.getComputedTextLength() + (0.2 - needed) * letter) / 2;
+  group.append(text, ...dots);
+
+  const left = place.x - text.getComputedTextLength() - TAB_PADDING * letter;
+  const [width, height] = [(needed + TAB_PADDING / 2) * letter - left, TAB_HEIGHT * letter];
+  group.prepend(shape("rect", { x: left, y: -height / 2, width, height, rx: height / 2 }));
+  return -left - width / 2;
 }
 
 /**

@@ -8,8 +8,8 @@ import { shape } from "./shape.js";
 
 /** The radius of a ring; that of a badge is 30. */
 const RADIUS = 35;
-/** The distance from a bar to the sides of its card, and to its upper border. A tag is below. */
-const BAR_INSET = { x: 16, y: 4 };
+/** The distance from a bar to the sides of its card, and to its upper border. */
+const BAR_INSET = { x: 16, y: 3 };
 
 /** Adds a timer to a figure. @param {Element} figure */
 function addTimer(figure) {

@@ -29,7 +29,7 @@
 //! A page carries a finished frame for each sentence of its story, in each of three layouts. The
 //! runs that readers start by clicking are not known ahead, so the page also gets free slots for
 //! labels, tallies and queues, from [`stage::for_player`]. The script fills these and moves the
-//! messages. It only places brackets, old values and the walls of partitions itself, and the
+//! messages. It only places bands, old values and the walls of partitions itself, and the
 //! diagrams, which grow with the run.
 //!
 //! # What always holds

@@ -68,13 +68,24 @@ pub enum ValueForm {
         /// The widest content of a cell.
         widest: String,
     },
-    /// A set of actors as a row of dots, one for each actor of their role.
+    /// A set as a row of dots.
     Dots {
-        /// Whether each of them is in the set.
+        /// Whether each dot is filled.
         members: Vec<bool>,
-        /// Whether the protocol compares their count with a majority.
-        shows_majority: bool,
+        /// What they stand for.
+        meaning: DotMeaning,
     },
+}
+
+/// What the dots of a set stand for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum DotMeaning {
+    /// Each is an actor of the role of its members.
+    Members,
+    /// The same, and the protocol compares their count with a majority.
+    Majority,
+    /// There are as many as the set needs, and they fill from the left.
+    Tally,
 }
 
 /// A box around some roles, or an outline around some actors.

@@ -4,7 +4,7 @@ use crate::cast::Actor;
 use crate::channels;
 use crate::display::placeholder_for;
 use crate::play::Play;
-use crate::{DisplayRegister, ValueForm};
+use crate::{DisplayRegister, DotMeaning, ValueForm};
 use markup::measure::bold_text_width;
 use protocol::cluster::Cluster;
 use protocol::evaluate::{Message, initial_registers};
@@ -14,9 +14,13 @@ use protocol::program::{
 };
 use protocol::value::Value;
 use simulation::world::{Envelope, World};
+use std::ops::RangeInclusive;
 
 /// The maximum number of characters that a message shows in flight.
 pub const MESSAGE_CHARS_MAX: usize = 32;
+/// The numbers of dots that a tally may have. One does not look like a count, and more cannot be
+/// counted at a glance.
+const TALLY_DOTS: RangeInclusive<usize> = 2..=7;
 
 impl ValueForm {
     /// Takes over the contents of `later`, and keeps the reserved space.
@@ -128,6 +132,7 @@ pub(crate) fn format_register_values<'a>(
                 .unwrap_or_default();
             let value = &values[register_id];
             let form = value_as_cells_or_dots(play, role, register_id, template, value)
+                .or_else(|| count_as_dots(register_id, template, value, &text))
                 .unwrap_or_else(|| ValueForm::Text(text_in_picture(play, &text, value)));
             Some((register_id, register, text, form))
         })
@@ -171,7 +176,7 @@ fn value_as_cells_or_dots(
                 items,
             })
         }
-        (Value::Set(set), []) => Some(set_as_dots(play, *set, members()?, false)),
+        (Value::Set(set), []) => Some(set_as_dots(play, *set, members()?, DotMeaning::Members)),
         // `{count(votes)}/{majority(acceptors)}`
         (
             Value::Set(set),
@@ -181,30 +186,69 @@ fn value_as_cells_or_dots(
                 TextPart::Value(of),
             ],
         ) if slash == "/" && *counted == Function::Count.call(Expr::Register(register)) => {
-            let (of, shows_majority) = match of {
-                Expr::Function(Function::Majority, all) => (role_if_set_of_all_actors(all)?, true),
-                Expr::Function(Function::Count, all) => (role_if_set_of_all_actors(all)?, false),
+            let (all, meaning) = match of {
+                Expr::Function(Function::Majority, all) => (all, DotMeaning::Majority),
+                Expr::Function(Function::Count, all) => (all, DotMeaning::Members),
                 _ => return None,
             };
+            let of = role_if_set_of_all_actors(all)?;
 
             // The dots of one role say nothing about a set of another.
             let is_of_role = members().is_none_or(|role| role == of);
             // A single dot does not look like a count, but `0/1` does.
             let has_several = play.cluster().actors_of_role(of).count() > 1;
-            (is_of_role && has_several).then(|| set_as_dots(play, *set, of, shows_majority))
+            (is_of_role && has_several).then(|| set_as_dots(play, *set, of, meaning))
         }
         _ => None,
     }
 }
 
 /// Returns a dot for each actor of a role. `member_bits` has a bit for each actor id in the set.
-fn set_as_dots(play: &Play, member_bits: u64, role: RoleId, shows_majority: bool) -> ValueForm {
+fn set_as_dots(play: &Play, member_bits: u64, role: RoleId, meaning: DotMeaning) -> ValueForm {
     let actors = play.cluster().actors_of_role(role);
     ValueForm::Dots {
         members: actors
             .map(|actor| member_bits >> actor.0 & 1 == 1)
             .collect(),
-        shows_majority,
+        meaning,
+    }
+}
+
+/// Returns the dots of a set whose `text` counts its members up to a small number, as in `1/2`.
+fn count_as_dots(
+    register: RegisterId,
+    template: &RegisterText,
+    value: &Value,
+    text: &str,
+) -> Option<ValueForm> {
+    let (Value::Set(_), [TextPart::Value(counted), rest @ ..]) = (value, &template.value[..])
+    else {
+        return None;
+    };
+    // A card has the same number of dots during the whole run.
+    let is_fixed = |part: &TextPart| match part {
+        TextPart::Words(_) => true,
+        TextPart::Value(expression) => is_constant(expression),
+    };
+    if *counted != Function::Count.call(Expr::Register(register)) || !rest.iter().all(is_fixed) {
+        return None;
+    }
+
+    let (count, needed) = text.split_once('/')?;
+    let (count, needed): (usize, usize) = (count.parse().ok()?, needed.parse().ok()?);
+    TALLY_DOTS.contains(&needed).then(|| ValueForm::Dots {
+        members: (0..needed).map(|index| index < count).collect(),
+        meaning: DotMeaning::Tally,
+    })
+}
+
+/// Returns whether an expression is arithmetic on numbers, limits and the sizes of roles.
+fn is_constant(expression: &Expr) -> bool {
+    match expression {
+        Expr::Value(_) | Expr::Limit(_) | Expr::Everyone(_) => true,
+        Expr::Function(Function::Count | Function::Majority, all) => is_constant(all),
+        Expr::Binary(_, left, right) => is_constant(left) && is_constant(right),
+        _ => false,
     }
 }
 

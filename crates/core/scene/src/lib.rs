@@ -69,7 +69,7 @@ mod scene;
 pub mod schema;
 pub mod texts;
 
-pub use crate::display::{ClusterBox, DisplayRegister, ValueForm, View};
+pub use crate::display::{ClusterBox, DisplayRegister, DotMeaning, ValueForm, View};
 pub use crate::parsed::{ExerciseScene, ParsedScene, PlayingScene, SceneKind};
 pub use crate::picture::Picture;
 pub use crate::scene::Scene;

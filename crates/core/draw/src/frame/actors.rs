@@ -33,6 +33,7 @@ pub(super) fn record_actors(picture: &Picture, layout: &Layout, bounds: Rect) ->
         bounds,
         items: Vec::new(),
         lines: Vec::new(),
+        bands: Vec::new(),
         headings: Vec::new(),
         value_frames: Vec::new(),
         backgrounds: Vec::new(),
@@ -153,9 +154,8 @@ fn record_actor(picture: &Picture, layout: &Layout, actor: Actor, occupied: &mut
         occupied.add(layout.whole_rect(actor), ItemKind::Surface, &name);
     }
     if let Some(text) = state_tag::current_text(picture, actor) {
-        let tag = state_tag::tag_rect(card, Percent::bold_width(text), layout.font());
-        let area = text_rect(centre + tag.centre(), tag.size());
-        occupied.add(area, ItemKind::Text, text);
+        let tab = state_tag::tag_rect(card, state_tag::tab_width_percent(text), layout.font());
+        occupied.add(tab.shifted(centre), ItemKind::Tab, text);
     }
     if shape_parts::has_crown(picture, actor) && !picture.is_dead(actor) {
         let offset = CROWN_OFFSET_PERCENT.of(card.radius);

@@ -1,17 +1,13 @@
-//! Turns the cause of a violation into marks around its values, and a bracket that joins its
-//! actors. If a judge has words for their disagreement, these stand at the bracket.
+//! Turns the cause of a violation into marks around its values, and a red band around its
+//! actors. If a judge has words for their disagreement, these are the name of that band.
 
 use crate::frame::actors::padded_value_rect;
-use crate::frame::brackets::draw_bracket;
 use crate::frame::occupied::ItemKind;
 use crate::frame::placer::{Layer, Placer};
-use crate::geometry::polyline::Polyline;
 use crate::geometry::{Point, Rect, Side, Size, point};
-use crate::layout::note::bracket_depth;
 use crate::layout::state_tag;
 use crate::layout::value_size::CHIP_HEIGHT;
 use crate::number::Percent;
-use crate::parts::bracket;
 use crate::parts::figure::{draw_rounded_rect, ring_geometry};
 use scene::cast::Actor;
 use scene::diagram::DiagramKind;
@@ -20,8 +16,6 @@ use svg::node::element::{Circle, Group, Path, Text};
 
 /// The diameter of the sign, in percent of the font size of messages.
 const SIGN_PERCENT: Percent = Percent(130);
-/// How far the sign on a bracket may overlap other things.
-const SIGN_OVERLAP_MAX: i32 = 1;
 /// The places for the sign of one actor, in radii from the centre of its shape, the best first. The
 /// upper right corner comes late, because it is for the cross of a crash.
 const SIGN_OFFSETS: [Point; 6] = [
@@ -32,12 +26,6 @@ const SIGN_OFFSETS: [Point; 6] = [
     point(-1, 0),
     point(0, 0),
 ];
-
-/// A bracket that joins the actors of a violation.
-struct BlameBracket {
-    lines: Vec<Polyline>,
-    sign: Rect,
-}
 
 impl Placer<'_> {
     pub(super) fn place_blame(&mut self) {
@@ -65,53 +53,52 @@ impl Placer<'_> {
             }
         }
 
-        if blame.has_verdict
-            && let Some(verdict) = self.place_verdict()
-        {
-            self.add(Layer::Blame, Path::new().set("d", path));
-            return self.add(Layer::Blame, verdict);
-        }
-
-        // The actors share one sign on a bracket, or else each has its own.
-        let mut signs = Vec::new();
-        if let Some(BlameBracket { lines, sign }) = self.join_with_bracket(&actors) {
-            path += &bracket::path_data(&lines);
-            signs.push(sign);
-        } else {
-            signs.extend(actors.iter().filter_map(|actor| self.find_corner(*actor)));
-        }
         self.add(Layer::Blame, Path::new().set("d", path));
 
+        // The actors share one band with the verdict or a sign, or else each has its own sign.
         let symbol = if blame.is_disagreement { "≠" } else { "!" };
-        for area in signs {
-            self.occupied.add(area, ItemKind::Shape, "");
-            self.add(Layer::Blame, draw_sign(symbol, area));
+        let verdict = blame.has_verdict.then(|| self.place_verdict()).flatten();
+        if let Some(band) = verdict.or_else(|| self.place_red_band(&actors, symbol, "callout bad"))
+        {
+            return self.add(Layer::Blame, band);
+        }
+        for actor in actors {
+            if let Some(area) = self.find_corner(actor) {
+                self.occupied.add(area, ItemKind::Shape, "");
+                self.add(Layer::Blame, draw_sign(symbol, area));
+            }
         }
     }
 
     /// Reserves and draws the verdict of the judge that compares the actors of a lane, if it has
-    /// room. It is about all of them, so its bracket joins them all.
+    /// room. It is about all of them, so its band joins them all.
     pub(super) fn place_verdict(&mut self) -> Option<Group> {
         let comparison = self.picture.traffic().comparison.as_ref()?;
         let actors = Vec::from_iter(self.picture.cast().actors_of_role(comparison.role));
+        self.place_red_band(&actors, &comparison.verdict, "callout bad verdict")
+    }
 
-        let (occupied, brackets) = (self.occupied.clone(), self.brackets.clone());
-        let mut lines = self.add_bracket(&actors)?;
-        let Some(plate) = self.find_plate_at_own_bracket(&comparison.verdict, &actors) else {
-            (self.occupied, self.brackets) = (occupied, brackets);
+    /// Reserves and draws a band around several actors of a lane, if its name has room.
+    fn place_red_band(&mut self, actors: &[Actor], name: &str, class: &str) -> Option<Group> {
+        // Around an outsider, its many red edges would only confuse.
+        let are_neighbours = self.list_runs(actors).is_some_and(|runs| runs.len() == 1);
+        if actors.len() < 2 || !are_neighbours || self.find_note_side(actors).is_none() {
             return None;
-        };
-        let plate = self.grow_into_pill(plate, self.bounds_of(&actors)?, &actors);
-        lines.extend(self.add_stem(plate.area, &actors));
-        self.occupied
-            .add(plate.area, ItemKind::Plate, &comparison.verdict);
-
-        let group = Group::new().set("class", "callout bad verdict");
-        Some(plate.draw(group.add(draw_bracket(&lines))))
+        }
+        let before = self.occupied.clone();
+        let band = self.add_band(actors, name, true)?;
+        // It is painted above the actors, and so leaves out their cards.
+        let cards = Vec::from_iter(actors.iter().map(|it| self.layout.whole_rect(*it)));
+        let shape = self.draw_band_shape(&band, &cards);
+        let drawn = band.draw_name(Group::new().set("class", class).add(shape));
+        if drawn.is_none() {
+            self.occupied = before;
+        }
+        drawn
     }
 
     /// Returns whether the values that differ are in a grid below the cards, where the player
-    /// frames them. A bracket under the cards would seem to compare the cards' own values.
+    /// frames them. A band around the cards would seem to compare the cards' own values.
     fn is_left_to_grid(&self, blame: &Blame, actors: &[Actor]) -> bool {
         let diagram = self.picture.diagram();
         let shows_other_values = |actor: &Actor| {
@@ -120,7 +107,7 @@ impl Placer<'_> {
         };
         blame.is_disagreement
             && diagram.is_some_and(|diagram| matches!(*diagram.kind, DiagramKind::Grid(_)))
-            && self.bracket_side(actors) == Some(Side::Below)
+            && self.find_note_side(actors) == Some(Side::Below)
             && actors.iter().all(shows_other_values)
     }
 
@@ -141,23 +128,6 @@ impl Placer<'_> {
         Group::new()
             .set("class", "value blamed")
             .add(draw_rounded_rect("chip", value, corner_radius))
-    }
-
-    /// Reserves a bracket beside several actors of a lane, if its sign has room.
-    fn join_with_bracket(&mut self, actors: &[Actor]) -> Option<BlameBracket> {
-        if actors.len() < 2 {
-            return None;
-        }
-        let side = self.bracket_side(actors)?;
-        let cards = self.bounds_of(actors)?;
-
-        let depth = bracket_depth(self.level_for(actors), self.layout.font());
-        let sign = self.sign_rect(cards.grown(depth).project(side, cards.centre()));
-        if !self.occupied.is_free(sign, -SIGN_OVERLAP_MAX) {
-            return None;
-        }
-        let lines = self.add_bracket(actors)?;
-        Some(BlameBracket { lines, sign })
     }
 
     /// Finds a corner of a shape at which its own sign covers no text.

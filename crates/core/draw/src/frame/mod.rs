@@ -23,12 +23,11 @@
 //! messages, so `tests/browser/covered.js` also measures what a browser has drawn.
 //!
 //! [`placer`] holds a frame while it is built, and the private modules add one kind of part each.
-//! `slots` finds places for the reader's own runs, whose moments are not known ahead.
+//! They list the spots that their words could take, and `plate` chooses among those. `slots` finds places for the reader's own runs, whose moments are not known ahead.
 
 mod actors;
-mod at_card;
+mod bands;
 mod blame;
-mod brackets;
 mod callouts;
 mod diagram;
 mod labels;
@@ -36,7 +35,6 @@ mod messages;
 mod notes;
 pub mod occupied;
 mod outline;
-mod pill;
 pub mod placer;
 mod plate;
 mod ports;
@@ -70,13 +68,13 @@ impl Frame {
         let mut placer = Placer::new(drawing, moment, room_for_frames(drawing.layout()));
 
         // Lines and marks come first, because the actors that they belong to decide where they go.
-        // Outlines join the members of a set, the wall shows a partition, targets are what callouts
-        // point at, and blame marks the values that violate a claim.
+        // The wall shows a partition, targets are what callouts point at, bands join the members of
+        // a set, and blame marks the values that violate a claim.
         placer.place_diagram();
-        placer.place_outlines();
         let wall = placer.place_wall();
         let wires = placer.place_wires();
         let targets = placer.mark_targets();
+        placer.place_bands();
         placer.place_blame();
 
         // The label of a message has to stay near its arrow. The reason for a refusal needs a place
@@ -86,7 +84,7 @@ impl Frame {
 
         // The other texts have more places to choose from, so they take the room that is left.
         placer.place_callouts(targets);
-        placer.label_outlines();
+        placer.label_halos();
         placer.label_wall(&wall);
         placer.place_replaced_values();
 

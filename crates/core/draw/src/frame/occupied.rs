@@ -2,6 +2,7 @@
 
 use crate::geometry::polyline::{self, Polyline};
 use crate::geometry::{Point, Rect, Size};
+use scene::cast::Actor;
 
 /// The gap between a text and the ends of a line that it interrupts.
 const TEXT_GAP: i32 = 2;
@@ -34,6 +35,24 @@ pub enum ItemKind {
     Text,
     /// A text on a background that interrupts lines.
     Plate,
+    /// The word for a state, on the edge of its card. Arrows end before it.
+    Tab,
+}
+
+impl ItemKind {
+    /// Returns whether it is there to be read.
+    pub fn has_words(self) -> bool {
+        matches!(self, ItemKind::Text | ItemKind::Plate | ItemKind::Tab)
+    }
+}
+
+/// A band behind a set of actors.
+#[derive(Clone, Debug)]
+pub struct PlacedBand {
+    /// The actors that it joins.
+    pub members: Vec<Actor>,
+    /// Its bounding box, with the strip for its name.
+    pub area: Rect,
 }
 
 /// A wire, a pointer or the like.
@@ -70,6 +89,8 @@ pub struct Occupied {
     pub items: Vec<Item>,
     /// The lines.
     pub lines: Vec<Line>,
+    /// The bands. Other things may lie on them.
+    pub bands: Vec<PlacedBand>,
     /// The names of the roles, and the headers of their values.
     pub headings: Vec<Rect>,
     /// The frames that are drawn around values.
@@ -120,19 +141,8 @@ impl Occupied {
 
     /// Returns whether something in this area would hide a part of a text.
     pub(super) fn covers_text(&self, area: Rect) -> bool {
-        let mut texts = self
-            .items
-            .iter()
-            .filter(|item| matches!(item.kind, ItemKind::Text | ItemKind::Plate));
+        let mut texts = self.items.iter().filter(|item| item.kind.has_words());
         texts.any(|text| text.area.overlaps(area, 0))
-    }
-
-    /// Returns whether a line passes through a text, and does not just end at its edge.
-    pub(super) fn strikes_text(&self, line: &[Point]) -> bool {
-        self.items.iter().any(|item| {
-            matches!(item.kind, ItemKind::Text | ItemKind::Plate)
-                && polyline::crosses(line, item.area.grown(-1))
-        })
     }
 
     /// Returns whether a text in this area would read as one phrase with a heading.
@@ -145,7 +155,8 @@ impl Occupied {
 
     /// Lists the areas of the texts that wires must leave a gap for.
     pub(super) fn list_bare_texts(&self) -> Vec<Rect> {
-        let texts = self.items.iter().filter(|item| item.kind == ItemKind::Text);
+        let is_bare = |item: &&Item| matches!(item.kind, ItemKind::Text | ItemKind::Tab);
+        let texts = self.items.iter().filter(is_bare);
         texts.map(|text| text.area.grown(TEXT_GAP)).collect()
     }
 
@@ -176,11 +187,15 @@ impl Occupied {
             .any(|panel| panel.overlaps(area, 0) && !panel.contains(area))
     }
 
-    /// Returns the bounding box of all items and lines, and of `least`.
+    /// Returns the bounding box of all items, lines and bands, and of `least`.
     pub(crate) fn extent(&self, least: Rect) -> Rect {
         let items = self.items.iter().map(|item| item.area);
         let lines = self.lines.iter().map(|line| line.bounds);
-        let with_margins = items.chain(lines).map(|area| area.grown(EXTENT_MARGIN));
+        let bands = self.bands.iter().map(|band| band.area);
+        let with_margins = items
+            .chain(lines)
+            .chain(bands)
+            .map(|area| area.grown(EXTENT_MARGIN));
         with_margins.fold(least, Rect::union)
     }
 }

@@ -3,7 +3,6 @@
 use crate::frame::actors::{record_actors, visible_actors};
 use crate::frame::occupied::Occupied;
 use crate::geometry::Rect;
-use crate::geometry::polyline::Polyline;
 use crate::layout::Layout;
 use crate::number::Percent;
 use crate::parts::drawing::Drawing;
@@ -89,16 +88,6 @@ impl NoteTone {
     }
 }
 
-/// A bracket beside a lane.
-#[derive(Clone)]
-pub(super) struct PlacedBracket {
-    /// The actors that it joins, in order.
-    pub members: Vec<Actor>,
-    /// How far out it is, from 1.
-    pub level: i32,
-    pub lines: Vec<Polyline>,
-}
-
 /// Builds a frame.
 pub(super) struct Placer<'a> {
     pub moment: Moment<'a>,
@@ -111,7 +100,6 @@ pub(super) struct Placer<'a> {
     pub occupied: Occupied,
     pub layers: BTreeMap<Layer, Group>,
     pub notes: Vec<Note>,
-    pub brackets: Vec<PlacedBracket>,
 }
 
 impl<'a> Placer<'a> {
@@ -126,7 +114,6 @@ impl<'a> Placer<'a> {
             occupied: record_actors(moment.picture, layout, bounds),
             layers: BTreeMap::new(),
             notes: Vec::new(),
-            brackets: Vec::new(),
         }
     }
 
@@ -149,23 +136,6 @@ impl<'a> Placer<'a> {
         visible_actors(self.picture)
             .filter(|actor| !own.contains(actor))
             .any(|actor| self.layout.whole_rect(actor).overlaps(area, 0))
-    }
-
-    /// Returns whether a text is so close to any actor but these that it may seem to name that one.
-    pub fn is_at_another_card(&self, area: Rect, own: &[Actor]) -> bool {
-        self.is_on_another_card(area.grown(self.font_size / 3), own)
-    }
-
-    /// Returns whether a text lies between an actor and the next one of its lane, and not plainly
-    /// nearer to the first.
-    pub fn is_between_cards(&self, area: Rect, own: Actor) -> bool {
-        let card = self.layout.whole_rect(own);
-        let reach = card.gap_to(area) + self.font_size;
-        let lane = self.picture.cast().actors_of_role(own.role);
-        lane.filter(|other| *other != own).any(|other| {
-            let other = self.layout.whole_rect(other);
-            card.union(other).overlaps(area, 0) && other.gap_to(area) < reach
-        })
     }
 
     /// Returns a group for a callout about some actors. Without a sign, it has the colour of their

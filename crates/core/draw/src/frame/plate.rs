@@ -1,22 +1,23 @@
 //! Finds the place for a plate: a few words on a background.
 //!
-//! Beside a lane, the layout has reserved room, and the plate slides along its target until it is
-//! free. In circles and diagrams, the search tries wider and wider rings around the target. Each
-//! flaw of a place has a cost, and so has its distance, so the search stops at the first ring that
-//! costs as much as the best place so far.
+//! Callouts, the names of bands, verdicts and reasons each only list the [`Spot`]s that they could
+//! take. [`Placer::find_place`] tries every form of the words at each of these. Every flaw has a
+//! cost, and the cheapest place wins; among equals, the first.
 
 use crate::frame::occupied::{Item, ItemKind};
 use crate::frame::placer::Placer;
-use crate::geometry::{Point, Rect, Side, Size, point, polyline};
+use crate::geometry::polyline::{self, Polyline};
+use crate::geometry::{Point, Rect, Side, Size};
 use crate::layout::note::{Plate, list_forms};
 use crate::number::{Percent, count_to_i32};
+use scene::cast::Actor;
 
 /// The gaps between a target and the rings around it, in percent of the font size.
-const RING_GAPS_PERCENT: [i32; 8] = [55, 95, 140, 200, 270, 360, 470, 600];
-/// The places on each side of a ring, in quarters of the way from its middle to a corner.
-const SLIDE_QUARTERS: [i32; 9] = [0, -1, 1, -2, 2, -3, 3, -4, 4];
+const RING_GAPS_PERCENT: [i32; 9] = [75, 20, 110, 150, 200, 270, 360, 470, 600];
+/// The places along a side, in quarters of the way from its middle to a corner.
+pub(super) const SLIDE_QUARTERS: [i32; 9] = [0, -1, 1, -2, 2, -3, 3, -4, 4];
 /// The gap that a plate and its pointers keep to other things.
-pub(super) const CLEARANCE: i32 = 1;
+const CLEARANCE: i32 = 1;
 /// Rounding and frames make the areas of a target and of its parts differ by a few units.
 pub(super) const PART_TOLERANCE: i32 = 4;
 /// The most backgrounds under a plate that add to its cost.
@@ -25,262 +26,268 @@ const COUNTED_BACKGROUNDS_MAX: usize = 3;
 const COUNTED_FAINT_LINES_MAX: i32 = 2;
 
 /// What each flaw of a plate costs. 100 is as bad as being one font size further from the target.
-mod cost {
-    pub(crate) const WRAPPED: i32 = 150;
+pub(super) mod cost {
+    pub(crate) const WRAPPED: i32 = 110;
     /// For each percent by which the font is smaller.
     pub(crate) const SHRUNK: i32 = 8;
+    pub(crate) const WITHOUT_ROUND_ENDS: i32 = 160;
+    /// For each quarter of the way from the middle of a side to its corner.
+    pub(crate) const SLID: i32 = 35;
+    /// For a side on which the layout has left no room for it.
+    pub(crate) const OTHER_SIDE: i32 = 40;
+    /// For standing so close that no pointer can be seen.
+    pub(crate) const WITHOUT_POINTER: i32 = 170;
     pub(crate) const POINTER_CROSSES_LINE: i32 = 500;
     /// There, it would seem to be the label of that arrow.
-    pub(crate) const BESIDE_LINE: i32 = 400;
+    pub(crate) const BESIDE_LINE: i32 = 300;
+    pub(crate) const BESIDE_FAINT_LINE: i32 = 220;
     pub(crate) const HIDES_FAINT_LINE: i32 = 260;
     pub(crate) const HIDES_BACKGROUND: i32 = 110;
     pub(crate) const HIDES_PANEL_EDGE: i32 = 240;
+    pub(crate) const ON_ANOTHER_BAND: i32 = 500;
     /// For each item within half the font size.
     pub(crate) const CROWDED: i32 = 80;
+    pub(crate) const TOUCHES_ANOTHER_CARD: i32 = 200;
     pub(crate) const NEARER_TO_ANOTHER_CARD: i32 = 600;
     /// There, it would seem to be about the actor of that row.
     pub(crate) const IN_ANOTHER_ROW: i32 = 700;
-    /// The most for a plate that has no pointer, and so has to be close to its target.
-    pub(crate) const NEAR_MAX: i32 = 800;
 }
 
-/// A free place for a plate.
-struct PlateCandidate {
-    area: Rect,
-    cost: i32,
+/// What a plate is about.
+#[derive(Clone, Copy)]
+pub(super) struct Subject<'s> {
+    pub actors: &'s [Actor],
+    /// Their cards, shapes or values.
+    pub areas: &'s [Rect],
 }
 
-/// Returns the ends of the line from a plate to its target.
-pub(super) fn pointer_ends(plate: Rect, target: Rect, font_size: i32) -> [Point; 2] {
-    // The line joins points well inside both areas, and is cut off at their edges.
-    let in_target = target.grown(-font_size).nearest_to(plate.centre());
-    let in_plate = plate.grown(-font_size).nearest_to(in_target);
-    [
-        plate.exit(in_plate, in_target),
-        target.grown(CLEARANCE).exit(in_target, in_plate),
-    ]
+/// A place that a plate of any size could take.
+#[derive(Clone, Copy)]
+pub(super) struct Spot {
+    /// The middle of the plate, or of the edge that faces its subject.
+    pub at: Point,
+    /// The direction in which it extends from there, unless that is its middle.
+    pub side: Option<Side>,
+    /// How far it slides along that edge, in quarters of the way to its corner.
+    pub quarters: i32,
+    pub link: Link,
+    /// How much worse it is than the best spot, whatever else is in the picture.
+    pub cost: i32,
 }
 
-impl Placer<'_> {
-    /// Puts a text on one side of a target, as near to the middle of that as there is room.
-    pub(super) fn find_plate_beside<'t>(
-        &self,
-        text: &'t str,
-        target: Rect,
-        side: Side,
-    ) -> Option<Plate<'t>> {
-        let middle = Rect::from_point(target.project(side, target.centre()));
-        let mut fallback = None;
-        for plate in self.list_plates(text) {
-            let Some(plate) = self.slide_beside(plate, target, side) else {
-                continue;
-            };
-            // Far from the middle, it may seem to belong to a neighbour. A second line is better.
-            if plate.area.grown(self.font_size / 2).contains(middle) {
-                return Some(plate);
-            }
-            fallback.get_or_insert(plate);
+/// How a plate is joined with its subject.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Link {
+    None,
+    /// By a pointer to each of its areas.
+    Pointers,
+    /// By a pointer to this area.
+    Pointer(Rect),
+    /// By this line, on which it stands.
+    Line([Point; 2]),
+}
+
+/// A plate in its place.
+pub(super) struct Place<'t> {
+    pub plate: Plate<'t>,
+    pub spot: Spot,
+    /// The lines that join it with its subject.
+    pub lines: Vec<Polyline>,
+    pub cost: i32,
+}
+
+/// A way to write a text, with its cost.
+pub(super) type PlateForm<'t> = (Plate<'t>, i32);
+
+impl Spot {
+    /// Returns a spot at a distance from the middle of one side of an area.
+    pub fn beside(area: Rect, side: Side, gap: i32, link: Link, cost: i32) -> Spot {
+        Spot {
+            at: area.project(side, area.centre()).moved(side, gap),
+            side: Some(side),
+            quarters: 0,
+            link,
+            cost,
         }
-        fallback
     }
 
-    /// Slides a plate along one side of a target, from the middle outwards, until it is free.
-    pub(super) fn slide_beside<'t>(
-        &self,
-        plate: Plate<'t>,
-        target: Rect,
-        side: Side,
-    ) -> Option<Plate<'t>> {
-        let size = plate.area.size();
-        let distance = plate.distance_from(side);
-        let middle = target.project(side, target.centre()).moved(side, distance);
-        let step_length = self.font_size / 2;
-        let n_steps = target.size().towards(side.along()) / 2 / step_length;
-
-        for step in 0..=n_steps {
-            for offset in [step * step_length, -step * step_length] {
-                let area = Rect::from_centre(middle.moved(side.along(), offset), size);
-                // Even on a faint wire, it would look like a message.
-                if self.is_clear(area) && self.occupied.count_faint_lines(area) == 0 {
-                    return Some(Plate { area, ..plate });
-                }
-            }
+    /// Returns a spot for the middle of a plate.
+    pub fn centred(at: Point, link: Link, cost: i32) -> Spot {
+        Spot {
+            at,
+            side: None,
+            quarters: 0,
+            link,
+            cost,
         }
-        None
     }
 
-    /// Finds the cheapest place and form from which a text can point at its targets.
-    pub(super) fn find_plate_around<'t>(
-        &self,
-        text: &'t str,
-        targets: &[Rect],
-    ) -> Option<Plate<'t>> {
-        let mut best = None;
-        let mut best_cost = i32::MAX;
-        for plate in self.list_plates(text) {
-            let shrinkage = self.font_size - plate.font_size;
-            let mut form_cost = cost::SHRUNK * 100 * shrinkage / self.font_size;
-            if plate.lines.len() > 1 {
-                form_cost += cost::WRAPPED;
-            }
-
-            let found = self.search_rings(plate.area.size(), targets, best_cost - form_cost);
-            if let Some(PlateCandidate { area, cost }) = found {
-                best_cost = cost + form_cost;
-                best = Some(Plate { area, ..plate });
-            }
-        }
-        best
-    }
-
-    /// Puts a text in the middle of the straight line between two targets, and returns that line.
-    /// It leads from `from` to `to`, and is cut off at the edges of the targets.
-    pub(super) fn find_plate_between<'t>(
-        &self,
-        text: &'t str,
-        [one, other]: [Rect; 2],
-        [from, to]: [Point; 2],
-    ) -> Option<(Plate<'t>, [Point; 2])> {
-        let line = [one.exit(from, to), other.exit(to, from)];
-        let is_in_the_way = |item: &Item| {
-            !is_part_of(item, one)
-                && !is_part_of(item, other)
-                && polyline::crosses(&line, item.area)
-        };
-        if self.occupied.items.iter().any(is_in_the_way) {
-            return None;
-        }
-
-        let middle = line[0].part_way(line[1], 1, 2);
-        self.list_plates(text).into_iter().find_map(|plate| {
-            let area = plate.area.shifted(middle);
-            let shows_line = one.gap_to(area).min(other.gap_to(area)) >= self.font_size / 3;
-            (shows_line && self.is_clear(area)).then_some((Plate { area, ..plate }, line))
+    /// Lists it together with the spots along a side of this length, up to its corners.
+    pub fn sliding(self, length: i32) -> [Spot; SLIDE_QUARTERS.len()] {
+        let along = self.side.map_or(Side::Right, Side::along);
+        SLIDE_QUARTERS.map(|quarters| Spot {
+            at: self.at.moved(along, length * quarters / 8),
+            quarters,
+            cost: self.cost + cost::SLID * quarters.abs(),
+            ..self
         })
     }
 
-    /// Finds the best place of this size around a target, if there is one close to it.
-    pub(super) fn find_area_near(&self, size: Size, target: Rect) -> Option<Rect> {
-        Some(self.search_rings(size, &[target], cost::NEAR_MAX)?.area)
+    fn centre_for(self, size: Size) -> Point {
+        let Some(side) = self.side else {
+            return self.at;
+        };
+        let slide = size.towards(side.along()) * self.quarters / 8;
+        let centre = self.at.moved(side, size.towards(side) / 2);
+        centre.moved(side.along(), slide)
     }
+}
 
-    /// Lists the ways to write a text, the best first.
-    pub(super) fn list_plates<'t>(&self, text: &'t str) -> Vec<Plate<'t>> {
-        let font = self.layout.font();
-        let mut plates = Vec::new();
-        for lines in list_forms(text) {
-            for font_size in [self.font_size, font.label_font_size(), font.tag_font_size()] {
-                plates.push(Plate::new(lines.clone(), font_size));
-            }
-        }
-        plates
-    }
-
-    /// Finds the cheapest place of this size that costs less than `limit`.
-    fn search_rings(&self, size: Size, targets: &[Rect], mut limit: i32) -> Option<PlateCandidate> {
-        // Rings go around each target, and around all of them together.
-        let whole = Rect::enclosing(targets)?;
-        let mut anchors = targets.to_vec();
-        if targets.len() > 1 {
-            anchors.push(whole);
-        }
-
+impl Placer<'_> {
+    /// Finds the cheapest combination of a form and a spot that is free.
+    pub(super) fn find_place<'t>(
+        &self,
+        forms: Vec<PlateForm<'t>>,
+        mut spots: Vec<Spot>,
+        subject: Subject<'_>,
+    ) -> Option<Place<'t>> {
+        spots.sort_by_key(|spot| spot.cost);
         let mut best = None;
-        for gap_percent in RING_GAPS_PERCENT {
-            if gap_percent >= limit {
-                break;
-            }
-            let gap = self.percent_of_font(Percent(gap_percent));
-            let rings = anchors
-                .iter()
-                .flat_map(|anchor| ring_around(*anchor, size, gap));
-            for centre in rings.chain([whole.centre()]) {
-                let area = self.occupied.fit_inside(centre, size);
-                if let Some(cost) = self.cost_of_plate(area, targets, whole, limit) {
+        let mut limit = i32::MAX;
+        for (plate, form_cost) in forms {
+            let size = plate.area.size();
+            for &spot in &spots {
+                if form_cost + spot.cost >= limit {
+                    break;
+                }
+                let area = self.occupied.fit_inside(spot.centre_for(size), size);
+                let Some(place_cost) = self.cost_of_place(area, spot, subject) else {
+                    continue;
+                };
+                let cost = form_cost + spot.cost + place_cost;
+                if cost < limit {
                     limit = cost;
-                    best = Some(PlateCandidate { area, cost });
+                    best = Some(Place {
+                        plate: Plate {
+                            area,
+                            ..plate.clone()
+                        },
+                        spot,
+                        lines: self.trace_link(area, spot.link, subject),
+                        cost,
+                    });
                 }
             }
         }
         best
     }
 
-    /// Returns the cost of a place, if it is usable and costs less than `limit`. `whole` is the
-    /// bounding box of the targets.
-    fn cost_of_plate(&self, area: Rect, targets: &[Rect], whole: Rect, limit: i32) -> Option<i32> {
-        // It looks placed on purpose if it lines up with its targets.
-        let misalignment = ((area.x - whole.x).abs() / 2).min((area.y - whole.y).abs());
-        let gaps = targets.iter().map(|target| target.gap_to(area));
-        let mut total = 100 * (gaps.clone().max()? + misalignment) / self.font_size;
+    /// Records a place, so that later parts keep clear of it.
+    pub(super) fn occupy(&mut self, place: &Place<'_>, text: &str) {
+        self.occupied.add(place.plate.area, ItemKind::Plate, text);
+        for line in &place.lines {
+            self.occupied.add_line(line.clone());
+        }
+    }
 
-        let gap_min = self.font_size / 3;
-        if total >= limit || gaps.min()? < gap_min || !self.is_clear(area) {
+    /// Lists the ways to write a text. A pill is better if it has room.
+    pub(super) fn list_plate_forms<'t>(&self, text: &'t str, as_pill: bool) -> Vec<PlateForm<'t>> {
+        let font = self.layout.font();
+        let mut sizes = vec![self.font_size, font.label_font_size(), font.tag_font_size()];
+        sizes.dedup();
+
+        let mut forms = Vec::new();
+        for lines in list_forms(text) {
+            for &size in &sizes {
+                let shrunk_percent = 100 * (self.font_size - size) / self.font_size;
+                let mut cost = cost::SHRUNK * shrunk_percent;
+                cost += cost::WRAPPED * i32::from(lines.len() > 1);
+                if as_pill {
+                    forms.push((Plate::pill(lines.clone(), size), cost));
+                    cost += cost::WITHOUT_ROUND_ENDS;
+                }
+                forms.push((Plate::new(lines.clone(), size), cost));
+            }
+        }
+        forms
+    }
+
+    /// Lists the spots on wider and wider rings around each area of a subject, and around all of
+    /// them together.
+    pub(super) fn list_spots_around(
+        &self,
+        subject: Subject<'_>,
+        link: Link,
+        cost: i32,
+    ) -> Vec<Spot> {
+        let mut anchors = subject.areas.to_vec();
+        let mut spots = Vec::new();
+        if let Some(whole) = Rect::enclosing(subject.areas).filter(|_| anchors.len() > 1) {
+            anchors.push(whole);
+            spots.push(Spot::centred(whole.centre(), link, cost));
+        }
+
+        let note_side = self.find_note_side(subject.actors);
+        for gap_percent in RING_GAPS_PERCENT {
+            let gap = self.percent_of_font(Percent(gap_percent));
+            let is_touching = gap_percent < RING_GAPS_PERCENT[0] && link != Link::None;
+            let ring_cost = cost + gap_percent + cost::WITHOUT_POINTER * i32::from(is_touching);
+            for side in [Side::Above, Side::Right, Side::Left, Side::Below] {
+                let is_other_side = note_side.is_some_and(|own| own != side);
+                let cost = ring_cost + cost::OTHER_SIDE * i32::from(is_other_side);
+                for anchor in &anchors {
+                    let length = anchor.size().towards(side.along());
+                    spots.extend(Spot::beside(*anchor, side, gap, link, cost).sliding(length));
+                }
+            }
+        }
+        spots
+    }
+
+    /// Returns the side on which the layout has left room for words, if all these actors stand in
+    /// one lane.
+    pub(super) fn find_note_side(&self, actors: &[Actor]) -> Option<Side> {
+        let role = actors.first()?.role;
+        let side = self.layout.shapes().note_side(role)?;
+        actors.iter().all(|it| it.role == role).then_some(side)
+    }
+
+    fn trace_link(&self, plate: Rect, link: Link, subject: Subject<'_>) -> Vec<Polyline> {
+        let point_at = |target: &Rect| trace_pointer(plate, *target, self.font_size);
+        match link {
+            Link::None => Vec::new(),
+            Link::Pointers => subject.areas.iter().map(point_at).collect(),
+            Link::Pointer(target) => vec![point_at(&target)],
+            Link::Line(line) => vec![line.to_vec()],
+        }
+    }
+
+    /// Returns what the surroundings of an area cost, or `None` if a plate cannot stand there.
+    fn cost_of_place(&self, area: Rect, spot: Spot, subject: Subject<'_>) -> Option<i32> {
+        let is_between = matches!(subject.actors, [actor] if self.is_between_cards(area, *actor));
+        if !self.is_clear(area) || is_between {
             return None;
         }
 
-        for target in targets {
-            total += self.cost_of_pointing(area, *target)?;
-        }
-        total += self.cost_of_hiding_background(area);
-        if self.occupied.count_lines(area.grown(self.font_size / 2)) > 0 {
-            total += cost::BESIDE_LINE;
-        }
-        let mut owners = self.layout.actors();
-        let owner = owners.find(|actor| self.layout.whole_rect(*actor).overlaps(whole, 0));
-        let is_between =
-            targets.len() == 1 && owner.is_some_and(|it| self.is_between_cards(area, it));
-        if is_between {
-            return None;
-        }
-        if self.is_nearer_to_another_card(area, targets) {
-            total += cost::NEARER_TO_ANOTHER_CARD;
-        }
-        let is_foreign = |row: &Rect| row.overlaps(area, 0) && !row.overlaps(whole, 0);
-        let mut rows = self.layout.shapes().panels().iter();
-        if rows.any(is_foreign) {
-            total += cost::IN_ANOTHER_ROW;
-        }
-        (total < limit).then_some(total)
-    }
-
-    /// Returns the cost of pointing at a target from an area, unless that strikes something out.
-    fn cost_of_pointing(&self, area: Rect, target: Rect) -> Option<i32> {
-        let pointer = pointer_ends(area, target, self.font_size);
-        let mut total = 0;
-        for item in &self.occupied.items {
-            if is_part_of(item, target) {
-                continue;
-            }
-            if polyline::crosses(&pointer, item.area.grown(CLEARANCE)) {
-                return None;
-            }
-            if item.area.gap_to(area) < self.font_size / 2 {
-                total += cost::CROWDED;
-            }
+        // The edge of the picture may have pushed it away, and some targets may be further off.
+        let mut distance = area.centre().distance_to(spot.centre_for(area.size()));
+        let gaps = subject.areas.iter().map(|target| target.gap_to(area));
+        match spot.link {
+            Link::Pointers => distance += gaps.clone().max()? - gaps.min()?,
+            Link::Line(_) if gaps.min()? < self.font_size / 3 => return None,
+            _ => {}
         }
 
-        if self.occupied.count_lines(polyline::bounds(&pointer)) > 0 {
-            total += cost::POINTER_CROSSES_LINE;
+        let mut total = 100 * distance / self.font_size;
+        for line in self.trace_link(area, spot.link, subject) {
+            total += self.cost_of_line(&line, subject)?;
         }
-        Some(total)
-    }
-
-    fn cost_of_hiding_background(&self, area: Rect) -> i32 {
-        let backgrounds = self.occupied.backgrounds_under(area);
-        let n_backgrounds = count_to_i32(backgrounds.take(COUNTED_BACKGROUNDS_MAX).count());
-        let n_faint_lines = self.occupied.count_faint_lines(area);
-
-        let mut total = cost::HIDES_BACKGROUND * n_backgrounds;
-        total += cost::HIDES_FAINT_LINE * n_faint_lines.min(COUNTED_FAINT_LINES_MAX);
-        if self.occupied.is_on_edge(area) {
-            total += cost::HIDES_PANEL_EDGE;
-        }
-        total
+        Some(total + self.cost_of_hiding(area, subject) + self.cost_of_neighbours(area, subject))
     }
 
     /// Returns whether an area is free of items, of cells, and of all lines but faint ones, and
     /// apart from the headings.
-    pub(super) fn is_clear(&self, area: Rect) -> bool {
+    fn is_clear(&self, area: Rect) -> bool {
         let mut cells = self.occupied.empty_cells.iter();
         self.occupied.is_free(area, CLEARANCE)
             && !self.occupied.continues_heading(area)
@@ -288,38 +295,90 @@ impl Placer<'_> {
             && self.occupied.count_lines(area.grown(CLEARANCE)) == 0
     }
 
-    fn is_nearer_to_another_card(&self, area: Rect, targets: &[Rect]) -> bool {
+    /// Returns the cost of a line to a subject, unless it strikes something out.
+    fn cost_of_line(&self, line: &[Point], subject: Subject<'_>) -> Option<i32> {
+        // It may end in the padding of a card or in a cell, but not pass the texts there.
+        let is_in_the_way = |item: &Item| {
+            let is_own = |target: &Rect| target.overlaps(item.area, -PART_TOLERANCE);
+            if item.kind.has_words() {
+                polyline::crosses(line, item.area.grown(-CLEARANCE))
+            } else {
+                polyline::crosses(line, item.area) && !subject.areas.iter().any(is_own)
+            }
+        };
+        if self.occupied.items.iter().any(is_in_the_way) {
+            return None;
+        }
+        let crosses_line = self
+            .occupied
+            .count_lines(polyline::bounds(line).grown(CLEARANCE))
+            > 0;
+        Some(cost::POINTER_CROSSES_LINE * i32::from(crosses_line))
+    }
+
+    fn cost_of_hiding(&self, area: Rect, subject: Subject<'_>) -> i32 {
+        let occupied = &self.occupied;
+        let backgrounds = occupied.backgrounds_under(area);
+        let n_backgrounds = count_to_i32(backgrounds.take(COUNTED_BACKGROUNDS_MAX).count());
+        let n_faint_lines = occupied.count_faint_lines(area);
+        let mut bands = occupied.bands.iter();
+        let is_on_band = bands.any(|it| it.members != subject.actors && it.area.overlaps(area, 0));
+
+        cost::HIDES_BACKGROUND * n_backgrounds
+            + cost::HIDES_FAINT_LINE * n_faint_lines.min(COUNTED_FAINT_LINES_MAX)
+            + cost::HIDES_PANEL_EDGE * i32::from(occupied.is_on_edge(area))
+            + cost::ON_ANOTHER_BAND * i32::from(is_on_band)
+    }
+
+    /// Returns what it costs that a plate may seem to belong to something else.
+    fn cost_of_neighbours(&self, area: Rect, subject: Subject<'_>) -> i32 {
         let layout = self.layout;
-        let middle = Rect::from_point(area.centre());
-        let actors = layout.actors();
-        let nearest = actors
-            .filter(|actor| layout.card(*actor).has_border)
-            .map(|actor| layout.whole_rect(actor))
-            .min_by_key(|card| card.gap_to(middle));
-        nearest.is_some_and(|card| !targets.iter().any(|target| target.overlaps(card, 0)))
+        let is_own = |other: Rect| subject.areas.iter().any(|it| it.overlaps(other, 0));
+        let surroundings = area.grown(self.font_size / 2);
+        let items = self.occupied.items.iter();
+        let near = items.filter(|item| item.area.overlaps(surroundings, 0) && !is_own(item.area));
+        let mut total = cost::CROWDED * count_to_i32(near.count());
+        total += cost::BESIDE_LINE * self.occupied.count_lines(surroundings).min(1);
+        total += cost::BESIDE_FAINT_LINE * self.occupied.count_faint_lines(surroundings).min(1);
+
+        let with_cards = layout.actors().filter(|it| layout.card(*it).has_border);
+        // Along a lane, it is equally far from several cards, and its middle decides.
+        let nearest = with_cards.min_by_key(|actor| {
+            let card = layout.whole_rect(*actor);
+            let gaps = [area, Rect::from_point(area.centre())].map(|it| card.gap_to(it));
+            (gaps, !subject.actors.contains(actor))
+        });
+        if nearest.is_some_and(|actor| !subject.actors.contains(&actor)) {
+            total += cost::NEARER_TO_ANOTHER_CARD;
+        } else if self.is_on_another_card(area.grown(self.font_size / 3), subject.actors) {
+            total += cost::TOUCHES_ANOTHER_CARD;
+        }
+
+        let mut rows = layout.shapes().panels().iter();
+        let is_in_another_row = rows.any(|row| row.overlaps(area, 0) && !is_own(*row));
+        total + cost::IN_ANOTHER_ROW * i32::from(is_in_another_row)
+    }
+
+    /// Returns whether a text lies between an actor and the next one of its lane, and not plainly
+    /// nearer to the first.
+    fn is_between_cards(&self, area: Rect, own: Actor) -> bool {
+        let card = self.layout.whole_rect(own);
+        let reach = card.gap_to(area) + self.font_size;
+        let lane = self.picture.cast().actors_of_role(own.role);
+        let others = lane.filter(|other| *other != own);
+        let mut others = others.map(|other| self.layout.whole_rect(other));
+        !card.overlaps(area, 0)
+            && others.any(|other| card.union(other).overlaps(area, 0) && other.gap_to(area) < reach)
     }
 }
 
-fn is_part_of(item: &Item, target: Rect) -> bool {
-    match item.kind {
-        ItemKind::Shape | ItemKind::Surface => target.overlaps(item.area, -PART_TOLERANCE),
-        ItemKind::Text | ItemKind::Plate => target.contains(item.area),
-    }
-}
-
-/// Lists the centres of areas that keep a gap to a target, on each of its sides.
-fn ring_around(target: Rect, size: Size, gap: i32) -> impl Iterator<Item = Point> {
-    // At this offset, the area touches a corner of the target.
-    let corner = point(
-        (target.width + size.width) / 2,
-        (target.height + size.height) / 2,
-    );
-    SLIDE_QUARTERS.into_iter().flat_map(move |quarters| {
-        let slide = point(corner.x * quarters / 4, corner.y * quarters / 4);
-        let above = point(slide.x, -corner.y - gap);
-        let right = point(corner.x + gap, slide.y);
-        let left = point(-corner.x - gap, slide.y);
-        let below = point(slide.x, corner.y + gap);
-        [above, right, left, below].map(|offset| target.centre() + offset)
-    })
+/// Returns the line from a plate to its target.
+fn trace_pointer(plate: Rect, target: Rect, font_size: i32) -> Polyline {
+    // The line joins points well inside both areas, and is cut off at their edges.
+    let in_target = target.grown(-font_size).nearest_to(plate.centre());
+    let in_plate = plate.grown(-font_size).nearest_to(in_target);
+    vec![
+        plate.exit(in_plate, in_target),
+        target.grown(CLEARANCE).exit(in_target, in_plate),
+    ]
 }

@@ -1,7 +1,7 @@
 //! Shows why an actor has refused a message.
 
-use crate::frame::occupied::ItemKind;
 use crate::frame::placer::{Layer, NoteTone, Placer};
+use crate::frame::plate::{Link, Subject};
 use svg::node::element::Group;
 
 impl Placer<'_> {
@@ -25,11 +25,16 @@ impl Placer<'_> {
         }
 
         let text = &reason.text;
-        let card = self.layout.actor_rect_without_bubble(actor);
-        let Some(plate) = self.find_plate_around(text, &[card]) else {
+        let subject = Subject {
+            actors: &[actor],
+            areas: &[self.layout.actor_rect_without_bubble(actor)],
+        };
+        let spots = self.list_spots_around(subject, Link::None, 0);
+        let Some(place) = self.find_place(self.list_plate_forms(text, false), spots, subject)
+        else {
             return self.add_note(&[actor], text, NoteTone::Bad);
         };
-        self.occupied.add(plate.area, ItemKind::Plate, text);
-        self.add(Layer::Reason, plate.draw(Group::new()));
+        self.occupy(&place, text);
+        self.add(Layer::Reason, place.plate.draw(Group::new()));
     }
 }

@@ -1,11 +1,13 @@
-//! Shows each value that a sentence has replaced: before its successor, or else beside its card. It
-//! only repeats the picture before, so it is left out where there is no room.
+//! Shows each value that a sentence has replaced at its successor: as `1→` before it, or else at the
+//! nearest edge of its card. It only repeats the picture before, so it is left out where there is no
+//! room.
 
 use crate::frame::actors::padded_value_rect;
 use crate::frame::occupied::ItemKind;
 use crate::frame::placer::{Layer, Placer};
 use crate::geometry::{Rect, Side, Size, point, polyline, text_rect};
-use crate::layout::note::{self, Plate};
+use crate::layout::note::Plate;
+use crate::parts::shape_parts::with_fill;
 use markup::measure;
 use scene::cast::Actor;
 use scene::picture::frames::key_frames::ReplacedValue;
@@ -15,8 +17,10 @@ use svg::node::element::{Group, Path, Text};
 const CARD_GAP: i32 = 3;
 /// The gap between an old value and other things on its card.
 const ITEM_GAP: i32 = 1;
-/// The width of the line from an old value to the new one.
-const TIE_WIDTH: i32 = 2;
+/// The fewest letters of a value that can still be read if it is struck out. Digits cannot.
+const STRUCK_LETTERS_MIN: usize = 4;
+/// The gap between an old value and an arrow, whose head is wider than its line.
+const ARROW_GAP: i32 = 6;
 
 impl Placer<'_> {
     pub(super) fn place_replaced_values(&mut self) {
@@ -30,7 +34,7 @@ impl Placer<'_> {
             let value = self.widen_to_frame(value);
             let drawn = self
                 .write_before_value(replaced, value)
-                .or_else(|| self.write_beside_card(replaced, value));
+                .or_else(|| self.write_at_edge(replaced, value));
             if let Some(group) = drawn {
                 self.add(Layer::Replaced, group.set("class", "old"));
             }
@@ -53,7 +57,10 @@ impl Placer<'_> {
         let gap = font_size / 4;
         let centre = point(value.left() - gap - width / 2, value.y);
         let area = text_rect(centre, Size::new(width, font_size));
-        if !self.has_room_on_card(replaced.actor, area) {
+
+        let card = self.layout.whole_rect(replaced.actor);
+        let with_margin = area.shifted(point(-font_size / 6, 0)).grown(ITEM_GAP);
+        if !card.contains(area.grown(CARD_GAP)) || !self.has_room(replaced.actor, with_margin) {
             return None;
         }
 
@@ -65,88 +72,80 @@ impl Placer<'_> {
         Some(Group::new().set("font-size", font_size).add(drawn))
     }
 
-    fn has_room_on_card(&self, actor: Actor, area: Rect) -> bool {
-        let is_inside = self.layout.whole_rect(actor).contains(area.grown(CARD_GAP));
-        if !is_inside || self.occupied.lines.iter().any(|line| line.crosses(area)) {
-            return false;
-        }
-
-        let left_margin = self.layout.font().tag_font_size() / 6;
-        let needed = area.shifted(point(-left_margin, 0));
-        let mut items = self.occupied.items.iter();
-        !items.any(|item| item.kind != ItemKind::Surface && item.area.overlaps(needed, ITEM_GAP))
+    /// Returns whether an area covers nothing but empty parts of an actor's card.
+    fn has_room(&self, actor: Actor, area: Rect) -> bool {
+        let occupied = &self.occupied;
+        let card = self.layout.whole_rect(actor);
+        let mut items = occupied.items.iter().filter(|it| it.area.overlaps(area, 0));
+        occupied.bounds.contains(area)
+            && items.all(|it| it.kind == ItemKind::Surface && card.overlaps(it.area, 0))
+            && !self.is_on_another_card(area, &[actor])
+            && !occupied.lines.iter().any(|line| line.crosses(area))
+            && (card.contains(area) || occupied.count_lines(area.grown(ARROW_GAP)) == 0)
     }
 
-    fn write_beside_card(&mut self, replaced: &ReplacedValue, value: Rect) -> Option<Group> {
-        // A callout says more.
-        let mut callouts = self.moment.overlay.callouts.iter();
-        if callouts.any(|callout| callout.actors.contains(&replaced.actor)) {
-            return None;
-        }
-
-        // In a table, it would not say which of the values in its row it belongs to.
-        let mut neighbours = self.layout.card(replaced.actor).slots.array_windows();
-        if neighbours.any(|[slot, next]| slot.value.y == next.value.y) {
-            return None;
-        }
-
-        let words = self.picture.words();
-        let text = words.format_text("was", &[("value", &replaced.text)]);
-        let plate = self.find_plate_for_old_value(&text, replaced.actor, value)?;
-        self.occupied.add(plate.area, ItemKind::Plate, &text);
-        let tie = self.draw_tie(replaced.actor, value, plate.area);
-        Some(plate.draw(Group::new()).add(tie))
-    }
-
-    /// Draws the short line from an old value to the new one. From the left, where the shape and
-    /// the name are in the way, it ends at the card. It is dotted, so as not to look like a minus.
-    fn draw_tie(&self, actor: Actor, value: Rect, plate: Rect) -> Path {
-        let card = self.layout.actor_rect_without_bubble(actor);
-        let target = if plate.right() <= card.left() {
-            card
-        } else {
-            value.grown(ITEM_GAP)
+    /// Lists the areas right after, above and below a value. Anywhere else, an old one would seem
+    /// to belong to another value.
+    fn list_edge_areas(&self, actor: Actor, value: Rect, size: Size) -> Vec<Rect> {
+        let card = self.layout.whole_rect(actor);
+        let x = value.x.min(card.right() - CARD_GAP - size.width / 2);
+        let beside = |area: Rect, side: Side| {
+            let edge = area.project(side, point(x, value.y));
+            Rect::from_centre(edge.moved(side, size.towards(side) / 2 + ITEM_GAP), size)
         };
-        let start = plate.nearest_to(value.centre());
-        Path::new()
-            .set("d", polyline::path_data(&[start, target.nearest_to(start)]))
-            .set("stroke", "gray")
-            .set("stroke-width", TIE_WIDTH)
-            .set("stroke-linecap", "round")
-            .set("stroke-dasharray", "0 5")
-    }
-
-    /// Finds a place that is level with the new value, or below a card that has no other.
-    fn find_plate_for_old_value<'t>(
-        &self,
-        text: &'t str,
-        actor: Actor,
-        value: Rect,
-    ) -> Option<Plate<'t>> {
-        let layout = self.layout;
-        let card = layout.actor_rect_without_bubble(actor).grown(note::GAP);
-        let row = Rect {
-            y: value.y,
-            height: value.height,
-            ..card
+        let is_at_edge = |side: Side| {
+            let [own, edge] = [value, card].map(|it| it.project(side, value.centre()));
+            own.distance_to(edge) < 2 * size.height
         };
 
-        let mut places = vec![(row, Side::Right), (row, Side::Left)];
-        let is_only_value = layout.card(actor).slots.len() == 1;
-        if is_only_value && layout.shapes().note_side(actor.role) == Some(Side::Below) {
-            places.insert(0, (card, Side::Below));
-        }
+        // Only the upper edge is one that tabs stand on. The others must not cut the text.
+        let [after, below] = [Side::Right, Side::Below].map(|side| {
+            let inside = Some(beside(value, side)).filter(|area| card.contains(*area));
+            let inside = inside.filter(|_| side == Side::Below);
+            inside.or_else(|| is_at_edge(side).then(|| beside(card.grown(CARD_GAP), side)))
+        });
+        // The first value of a column has only the shape between it and the upper edge.
+        let below_shape = value.top() - self.layout.shape_rect(actor).bottom();
+        let on_top = (0..size.height / 2).contains(&below_shape);
+        let on_top = on_top.then(|| beside(card.grown(-CARD_GAP), Side::Above));
+        let areas = [after, Some(beside(value, Side::Above)), below, on_top];
+        // Nothing may stand between the old value and the new one.
+        let is_adjacent = |area: &Rect| {
+            let between = Rect::from_point(area.nearest_to(value.centre())).union(value);
+            let mut texts = self.occupied.items.iter().filter(|it| it.kind.has_words());
+            !texts.any(|it| {
+                it.area.overlaps(between, -CARD_GAP) && !it.area.overlaps(value, -CARD_GAP)
+            })
+        };
+        areas.into_iter().flatten().filter(is_adjacent).collect()
+    }
 
-        for lines in note::list_forms(text) {
-            for &(area, side) in &places {
-                let plate = Plate::new(lines.clone(), layout.font().tag_font_size());
-                if let Some(placed) = self.slide_beside(plate, area, side)
-                    && !self.is_on_another_card(placed.area, &[actor])
-                {
-                    return Some(placed);
-                }
-            }
+    /// Writes an old value on a plate at the new one. It is struck out, unless it has too few letters.
+    fn write_at_edge(&mut self, replaced: &ReplacedValue, value: Rect) -> Option<Group> {
+        let letters = replaced.text.chars().filter(|it| it.is_alphabetic());
+        let is_short = letters.count() < STRUCK_LETTERS_MIN;
+        let in_words = (self.picture.words()).format_text("was", &[("value", &replaced.text)]);
+        let text = if is_short { &in_words } else { &replaced.text };
+        let mut plate = Plate::new(vec![text], self.layout.font().tag_font_size());
+        let areas = self.list_edge_areas(replaced.actor, value, plate.area.size());
+        plate.area = areas
+            .into_iter()
+            .find(|area| self.has_room(replaced.actor, *area))?;
+        self.occupied.add(plate.area, ItemKind::Plate, text);
+
+        let fill = self.picture.palette().fill_of_text(&replaced.text);
+        let group = plate.draw(with_fill(Group::new(), fill.filter(|_| !is_short)));
+        if is_short {
+            return Some(group);
         }
-        None
+        let inner = plate.area.grown(-CARD_GAP);
+        let line = [inner.left(), inner.right()].map(|x| point(x, inner.y));
+        let stroke = Path::new().set("d", polyline::path_data(&line));
+        let group = group.add(stroke.set("class", "strike"));
+        Some(
+            group
+                .set("role", "img")
+                .set("aria-label", in_words.as_str()),
+        )
     }
 }

@@ -5,10 +5,12 @@ use crate::frame::actors::visible_actors;
 use crate::frame::labels::{LABEL_GAP, WIRE_STEPS};
 use crate::frame::occupied::{ItemKind, Occupied};
 use crate::frame::placer::Placer;
+use crate::frame::plate::{Link, Subject};
 use crate::geometry::connection::cut_corners;
 use crate::geometry::polyline::{self, point_at};
-use crate::geometry::{ORIGIN, Point, Rect, RelativeSize, Size, point, text_rect};
+use crate::geometry::{ORIGIN, Point, Rect, RelativeSize, Size, point};
 use crate::layout::message::measure_message_pill;
+use crate::layout::note::Plate;
 use crate::layout::value_size::{CHIP_HEIGHT, value_width_percent};
 use crate::layout::{Layout, state_tag};
 use crate::number::Percent;
@@ -24,10 +26,16 @@ use ts_rs::TS;
 
 /// The size of a label with the reason for a refusal, in percent of its font size.
 const REFUSAL_SIZE_PERCENT: RelativeSize = RelativeSize::new(Percent(820), Percent(260));
+/// The size of that reason by itself.
+const REASON_SIZE_PERCENT: RelativeSize = RelativeSize::new(Percent(1050), Percent(130));
+/// It has no pointer, and so has to be close to its actor.
+const REASON_COST_MAX: i32 = 800;
 /// The widths that are tried if the widest label has no room, in percent of its width.
 const NARROW_WIDTHS_PERCENT: [Percent; 2] = [Percent(70), Percent(45)];
 /// The gap between a wire and a label above or below it, in percent of the font size.
 const VERTICAL_GAP_PERCENT: Percent = Percent(75);
+/// The distance from a wire to the middle of a label that has no room nearer to it, in the same unit.
+const FAR_OFFSET_PERCENT: Percent = Percent(430);
 /// A label that stays within this part at one end of its wire would seem to belong to that actor.
 const WIRE_END_PERCENT: i32 = 30;
 /// The length from which a wire is long, in multiples of the font size.
@@ -93,7 +101,7 @@ impl<'a> SlotFinder<'a> {
         let y = size.height / 2 + self.placer.percent_of_font(VERTICAL_GAP_PERCENT);
         // On a trunk at the lower edge of the picture, it has to rise a little.
         let raised = point(0, -size.height / 5);
-        let offsets = [
+        let mut offsets = vec![
             ORIGIN,
             raised,
             point(0, -y),
@@ -101,6 +109,14 @@ impl<'a> SlotFinder<'a> {
             point(x, 0),
             point(0, y),
         ];
+        // A short wire between high cards has room only above or below the first of them.
+        if !self.placer.layout.is_tall() && polyline::length(wire) < size.width {
+            let (x, y) = (
+                -size.width / 4,
+                self.placer.percent_of_font(FAR_OFFSET_PERCENT),
+            );
+            offsets.extend([point(x, -y), point(x, y)]);
+        }
         offsets
             .into_iter()
             .find_map(|offset| self.find_free_part(&stops, Rect::from_centre(offset, size)))
@@ -149,16 +165,21 @@ impl<'a> SlotFinder<'a> {
         })
     }
 
-    /// Finds the slot beside an actor for the two lines that say why it has refused a message.
+    /// Finds the slot beside an actor for the line that says why it has refused a message.
     pub fn find_reason_at(&self, actor: Actor) -> Option<Rect> {
-        let Placer {
-            picture, layout, ..
-        } = self.placer;
-        let size = REFUSAL_SIZE_PERCENT.at(layout.font().tag_font_size());
-        let card = layout.actor_rect_without_bubble(actor);
-        // On a phone, the only free side may be that of the tag.
-        let with_tag = reserved_tag(picture, layout, actor).map_or(card, |tag| card.union(tag));
-        self.placer.find_area_near(size, with_tag)
+        let layout = self.placer.layout;
+        let size = REASON_SIZE_PERCENT.at(layout.font().tag_font_size());
+        let blank = Plate {
+            area: Rect::from_centre(ORIGIN, size),
+            ..Plate::new(Vec::new(), 0)
+        };
+        let subject = Subject {
+            actors: &[actor],
+            areas: &[layout.actor_rect_without_bubble(actor)],
+        };
+        let spots = self.placer.list_spots_around(subject, Link::None, 0);
+        let place = self.placer.find_place(vec![(blank, 0)], spots, subject)?;
+        (place.cost < REASON_COST_MAX).then_some(place.plate.area)
     }
 
     /// Finds the slots in which messages wait at each actor. All of a role have equally many, which
@@ -201,7 +222,7 @@ fn reserve_for_actor(picture: &Picture, layout: &Layout, actor: Actor, occupied:
     let centre = layout.actor_centre(actor);
 
     if let Some(tag) = reserved_tag(picture, layout, actor) {
-        occupied.add(text_rect(tag.centre(), tag.size()), ItemKind::Text, "");
+        occupied.add(tag, ItemKind::Tab, "");
     }
 
     for (slot, (_, register)) in card.slots.iter().zip(picture.visible_registers(actor)) {

@@ -5,7 +5,6 @@ use crate::frame::actors::padded_value_rect;
 use crate::frame::occupied::ItemKind;
 use crate::frame::placer::Placer;
 use crate::geometry::Rect;
-use crate::geometry::polyline::Polyline;
 use crate::layout::card;
 use crate::number::count_to_i32;
 use crate::parts::figure::draw_rounded_rect;
@@ -30,12 +29,10 @@ pub(super) struct Targets {
     pub areas: Vec<Rect>,
     /// The frames around its values.
     pub frames: Vec<Rect>,
-    /// The lines of its bracket, if it has one. They are empty if a set has drawn the same.
-    pub bracket: Option<Vec<Polyline>>,
 }
 
 impl Placer<'_> {
-    /// Finds the targets of each callout, and reserves their frames and brackets.
+    /// Finds the targets of each callout, and reserves their frames.
     pub(super) fn mark_targets(&mut self) -> Vec<Targets> {
         let mut all = Vec::new();
         for callout in &self.moment.overlay.callouts {
@@ -113,7 +110,7 @@ impl Placer<'_> {
         Some(drawn.set("stroke-dasharray", "8 5"))
     }
 
-    fn find_targets(&mut self, callout: &Callout) -> Targets {
+    fn find_targets(&self, callout: &Callout) -> Targets {
         let register = callout.register.as_ref();
         let mut areas = Vec::new();
         let mut frames = Vec::new();
@@ -124,26 +121,14 @@ impl Placer<'_> {
             areas.push(self.area_to_point_at(actor, frame));
         }
 
-        // If all targets are framed values, one frame may join them. Otherwise a bracket does.
-        let mut bracket = None;
-        if areas == frames {
-            if let Some(joined) = self.join_neighbours(&frames) {
-                areas = vec![joined];
-                frames = vec![joined];
-            }
-        } else if areas.len() > 1 {
-            let is_drawn = self.brackets.iter().any(|it| it.members == callout.actors);
-            bracket = if is_drawn {
-                Some(Vec::new())
-            } else {
-                self.add_bracket(&callout.actors)
-            };
+        // If all targets are framed values, one frame may join them.
+        if areas == frames
+            && let Some(joined) = self.join_neighbours(&frames)
+        {
+            areas = vec![joined];
+            frames = vec![joined];
         }
-        Targets {
-            areas,
-            frames,
-            bracket,
-        }
+        Targets { areas, frames }
     }
 
     fn area_to_point_at(&self, actor: Actor, frame: Option<Rect>) -> Rect {

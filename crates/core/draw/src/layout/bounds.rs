@@ -2,14 +2,8 @@
 
 use crate::geometry::{Rect, Size, point};
 use crate::layout::Layout;
-use crate::layout::viewport::WIDE;
 use crate::number::Percent;
 
-/// How far texts may reach into the panel's padding beside and below a picture as wide as a slide.
-const OVERHANG: Size = Size {
-    width: 12,
-    height: 8,
-};
 /// The margin around the contents of a picture, in percent of the font size.
 const CONTENT_MARGIN: Percent = Percent(40);
 /// Half the height of a role's name, in the same unit.
@@ -17,16 +11,7 @@ const NAME_HALF_HEIGHT: Percent = Percent(60);
 
 /// Returns the area in which the texts of frames may stand.
 pub(crate) fn room_for_frames(layout: &Layout) -> Rect {
-    let picture = Rect::from_centre(point(0, 0), layout.size());
-    if picture.width < WIDE.width {
-        return picture;
-    }
-    Rect {
-        y: OVERHANG.height / 2,
-        width: picture.width + 2 * OVERHANG.width,
-        height: picture.height + OVERHANG.height,
-        ..picture
-    }
+    Rect::from_centre(point(0, 0), layout.size())
 }
 
 /// Returns the bounding box of a picture, with a small margin.

@@ -72,10 +72,14 @@ impl FontMetrics {
     /// more slowly than that of values. `stage.css` has the same formula.
     #[inline]
     pub(crate) fn label_font_size(self) -> i32 {
-        let linear = LABEL_FONT_BASE + LABEL_FONT_SLOPE * self.value_size;
-        let hundredths = linear.min(LABEL_FONT_MAX * self.value_size);
         // Adding a half rounds to the nearest unit.
-        (hundredths + 50) / 100
+        (self.label_font_hundredths() + 50) / 100
+    }
+
+    /// Returns the same as a browser has it, in hundredths of a unit.
+    pub(crate) fn label_font_hundredths(self) -> i32 {
+        let linear = LABEL_FONT_BASE + LABEL_FONT_SLOPE * self.value_size;
+        linear.min(LABEL_FONT_MAX * self.value_size)
     }
 
     /// Returns the font size of messages.
@@ -127,8 +131,6 @@ pub struct ActorCard {
     pub slots: Vec<RegisterSlot>,
     /// The offset from the badge to the tags that name its state.
     pub tag_offset: Point,
-    /// Whether tags begin there, like the names above them, instead of being centred.
-    pub is_tag_left_aligned: bool,
     /// Whether it has a border and a tint. Rows of a grid, and some shapes without values, do not.
     pub has_border: bool,
     /// Whether the actor is a shape in the colour of its value, unlike with `picture = "cards"`.
@@ -242,7 +244,6 @@ pub(crate) fn badge_only_card(radius: i32) -> ActorCard {
         name: None,
         slots: Vec::new(),
         tag_offset: point(0, 0),
-        is_tag_left_aligned: false,
         has_border: false,
         is_shape: false,
     }

@@ -64,9 +64,16 @@ pub(super) fn place(
 
     for form in [Form::Wide, Form::Compact, Form::Stacked, Form::Upright] {
         let cell = lane.cell(form, scale);
+        // The tab of the topmost card may use the margin of a wide picture.
+        let tab_rise = lane.tab_rise(form, scale);
+        let for_tab = if needs.is_tall {
+            tab_rise
+        } else {
+            2 * (tab_rise - scale.card_gap).max(0)
+        };
         let largest = Size {
             width: (room.width - cell.width) / 2,
-            height: (room.height - cell.height) / 2,
+            height: (room.height - cell.height - for_tab) / 2,
         };
         if largest.width <= 0 {
             continue;

@@ -1,8 +1,8 @@
 //! Places the roles side by side, each in a lane with its name above it.
 //!
-//! The search is first-fit. Each lane starts in the best form that is low enough, and then one lane
-//! after another switches to a compact form, and after that to its narrowest one, until the gaps
-//! have the width that they need.
+//! Each lane starts in the best form that is low enough, and then one lane after another switches
+//! to a compact form, and after that to its narrowest one. Of the choices that leave the gaps the
+//! width that they need, the cheapest wins.
 
 use crate::geometry::{Rect, Side, Size, point};
 use crate::layout::figure::{self, Form};
@@ -22,17 +22,15 @@ const GROUP_MIN: i32 = 3;
 const PAIRS_MAX: usize = 2;
 /// With more values than this, any lane may become a table at a small scale.
 const SMALL_CARD_VALUES_MAX: usize = 4;
-/// With this many lanes, cards with few values are narrow from the start.
-const CROWDED_LANES_MIN: usize = 4;
 /// The width that a circle leaves for each hidden role, in percent of the font size.
 const HIDDEN_ROLE_ROOM: Percent = Percent(gaps::HIDDEN_GAP.0 + 50);
 /// The margin below the last trunk, in the same unit.
 const TRUNK_MARGIN: Percent = Percent(20);
 /// The most that a trunk moves away from its cards if there is room, in the same unit.
 const TRUNK_SPREAD: Percent = Percent(80);
-/// The least radius of shapes in a dense table, in the same unit, and that in a very low picture.
+/// The least radius of shapes in a dense table, in the same unit, and those in lower pictures.
 /// Large shapes keep it from looking like a spreadsheet.
-const TABLE_RADII: [Percent; 2] = [Percent(148), Percent(136)];
+const TABLE_RADII: [Percent; 3] = [Percent(148), Percent(136), Percent(124)];
 /// The height to which the rows of such a table are stretched if there is room, in the same unit.
 const TABLE_ROW_HEIGHT_MAX: Percent = Percent(450);
 /// The most that a card is stretched to the height of others, in percent.
@@ -54,7 +52,7 @@ pub(super) enum Grouping {
 pub(super) fn suits_tables(needs: &Needs<'_>) -> bool {
     let has_tall_cards =
         |lane: &Lane<'_>| lane.n_actors >= GROUP_MIN && lane.n_values() > PAIRS_MAX;
-    let has_own_formation = needs.is_in_bands() || needs.is_circle();
+    let has_own_formation = needs.is_in_rows() || needs.is_circle();
     needs.lanes.iter().any(has_tall_cards)
         && needs.diagram.is_none()
         && needs.picture().columns().is_none()
@@ -88,14 +86,11 @@ pub(super) fn place(
         return columns.place_lanes();
     }
 
-    let mut tables = TABLE_RADII.into_iter().map(|least| {
+    TABLE_RADII.into_iter().find_map(|least| {
         let radius = scale.radius.max(scale.em(least));
         let scale = Scale { radius, ..scale };
-        Columns { scale, ..columns }
-    });
-    tables
-        .find(|tables| tables.list_candidates().is_some())?
-        .place_lanes()
+        Columns { scale, ..columns }.place_lanes()
+    })
 }
 
 /// Where the notes of the first and the last lane stand.
@@ -118,19 +113,27 @@ struct Columns<'a> {
 
 impl Columns<'_> {
     fn place_lanes(&self) -> Option<Plan> {
-        let candidates = self.list_candidates()?;
-
         // Notes are best in the margins, where no wires are. Many lanes need that width themselves.
-        let plan = self.find_first_fit(&candidates, OuterNotes::InMargins);
-        let has_room = plan.as_ref().is_some_and(|plan| plan.message_lines == 1);
-        if has_room || self.needs.visible_lanes().len() <= 2 {
-            return plan;
+        let has_inner_lanes = self.needs.visible_lanes().len() > 2;
+        let in_gaps = has_inner_lanes.then_some(OuterNotes::InGaps);
+
+        let cost_of = |plan: &Plan| plan.cost_of_arrangement(self.needs);
+        let mut best: Option<Plan> = None;
+        for forms in self.list_candidates()? {
+            let Some(blocks) = self.build_columns(&forms) else {
+                continue;
+            };
+            for outer_notes in [OuterNotes::InMargins].into_iter().chain(in_gaps) {
+                let plans = best
+                    .into_iter()
+                    .chain(self.spread(blocks.clone(), outer_notes));
+                best = plans.min_by_key(cost_of);
+                if best.as_ref().is_some_and(|it| cost_of(it) == 0) {
+                    return best;
+                }
+            }
         }
-        let plans = [plan, self.find_first_fit(&candidates, OuterNotes::InGaps)];
-        plans
-            .into_iter()
-            .flatten()
-            .min_by_key(|plan| plan.message_lines)
+        best
     }
 
     /// Lists the choices of a form for each lane, from the widest to the narrowest. Returns `None`
@@ -149,20 +152,11 @@ impl Columns<'_> {
             .collect();
         flexible.sort_by_key(|index| lanes[*index].n_values());
 
-        // Among many groups they do so anyway, because crossing wires need every unit.
-        let is_crowded =
-            self.needs.visible_lanes().len() >= CROWDED_LANES_MIN && !self.needs.has_only_singles();
-        let n_narrow_min = if is_crowded {
-            flexible.partition_point(|index| lanes[*index].n_values() <= PAIRS_MAX)
-        } else {
-            0
-        };
-
         // Compact cards look best among each other, so lanes with equally many values turn
         // together.
         let mut candidates: Vec<PerLane<Form>> = Vec::new();
         for is_compact in [true, false] {
-            for n_narrow in n_narrow_min..=flexible.len() {
+            for n_narrow in 0..=flexible.len() {
                 let (narrow, wide) = flexible.split_at(n_narrow);
                 if let Some((&last_narrow, &first_wide)) = narrow.last().zip(wide.first())
                     && lanes[last_narrow].n_values() == lanes[first_wide].n_values()
@@ -221,20 +215,13 @@ impl Columns<'_> {
         fits.then_some(mirrored)
     }
 
-    /// Returns the plan for the first of the candidates that leaves the gaps enough width.
-    fn find_first_fit(
-        &self,
-        candidates: &[PerLane<Form>],
-        outer_notes: OuterNotes,
-    ) -> Option<Plan> {
-        candidates.iter().find_map(|forms| {
-            let mut blocks = self.build_columns(forms);
-            for (index, block) in blocks.indices().zip(blocks.iter_mut()) {
-                self.reserve_arcs(index, block);
-                block.note_side = self.choose_note_side(index, block, outer_notes);
-            }
-            gaps::spread(self.needs, self.scale, self.frame, blocks, self.diagram)
-        })
+    /// Moves the columns into their lanes, if they leave the gaps enough width.
+    fn spread(&self, mut blocks: PerLane<Block>, outer_notes: OuterNotes) -> Option<Plan> {
+        for (index, block) in blocks.indices().zip(blocks.iter_mut()) {
+            self.reserve_arcs(index, block);
+            block.note_side = self.choose_note_side(index, block, outer_notes);
+        }
+        gaps::spread(self.needs, self.scale, self.frame, blocks, self.diagram)
     }
 
     /// Returns the block of the role that stands in a circle, among those of hidden roles.
@@ -275,12 +262,23 @@ impl Columns<'_> {
         Some(PerLane::from_iter(blocks))
     }
 
-    /// Returns the area for cards: below the headings, and above the trunks or the legend.
-    fn room(&self) -> Rect {
-        let mut above = self.scale.font.heading_height();
-        if !self.needs.has_continued_rows() {
-            above += self.scale.name_gap();
-        }
+    /// Returns the height of what stands above the cards of a lane: its name, headings and a tab.
+    fn head_height(&self, lane: &Lane<'_>, form: Form) -> i32 {
+        let scale = self.scale;
+        let tab_rise = lane.tab_rise(form, scale);
+        let lift = figure::heading_lift(tab_rise, scale);
+        let gap = if form.has_second_heading_line() {
+            figure::dense_name_rise(scale) + scale.name_gap() / 2 + lift
+        } else if self.needs.has_continued_rows() {
+            lift
+        } else {
+            figure::name_gap(tab_rise.max(lane.band_rise(scale)), scale)
+        };
+        scale.font.heading_height() + gap
+    }
+
+    /// Returns the area for cards: below a head of this height, and above the trunks or the legend.
+    fn room(&self, above: i32) -> Rect {
         let mut below = self.diagram.map_or(0, |diagram| diagram.footer);
 
         let n_trunks = count_to_i32(self.needs.list_trunks().len());
@@ -299,32 +297,22 @@ impl Columns<'_> {
         self.are_tables && lane.n_actors > 1
     }
 
-    /// The same for one lane. A dense table has a second line of headings.
-    fn room_for(&self, lane: &Lane<'_>) -> Rect {
-        let mut room = self.room();
-        if self.is_dense_table(lane) {
-            let line = figure::dense_name_rise(self.scale);
-            room.y += line / 2;
-            room.height -= line;
-        }
-        room
+    /// Returns the least distance from one card of a lane to the next.
+    fn card_gap(&self, lane: &Lane<'_>, form: Form) -> i32 {
+        let usual = self.scale.card_gap / if form == Form::TableRow { 2 } else { 1 };
+        lane.gap_with_tab(form, self.scale, usual)
     }
 
     /// Returns the height of a lane whose cells are as close together as they may be.
     fn packed_height(&self, lane: &Lane<'_>, form: Form, cell: Rect) -> i32 {
-        let gap = if form == Form::TableRow {
-            self.scale.card_gap / 2
-        } else {
-            self.scale.card_gap
-        };
-        let tag = lane.outer_tag_size(form, self.scale.font).height;
-        lane.n_actors * cell.height + (lane.n_actors - 1) * gap.max(tag) + tag
+        lane.n_actors * cell.height + (lane.n_actors - 1) * self.card_gap(lane, form)
     }
 
     /// Lists the forms in which a lane is low enough: the best one, and then ever narrower ones.
     fn list_forms(&self, lane: &Lane<'_>) -> Vec<Form> {
-        let height_max = self.room_for(lane).height;
-        let fits = |form: Form, cell: Rect| self.packed_height(lane, form, cell) <= height_max;
+        let fits = |form: Form, cell: Rect| {
+            self.packed_height(lane, form, cell) <= self.room(self.head_height(lane, form)).height
+        };
 
         let mut forms = Vec::new();
         let mut narrowest = i32::MAX;
@@ -359,6 +347,13 @@ impl Columns<'_> {
             &[Form::DenseRow]
         } else if self.are_tables && has_few_values {
             &[Form::Compact]
+        } else if self.needs.has_many_groups() && lane.n_values() == 1 {
+            // Crossing wires need every unit of the width.
+            if lane.n_actors > 1 && has_headings {
+                &[Form::Upright, Form::Stack, Form::Compact]
+            } else {
+                &[Form::Upright, Form::Compact]
+            }
         } else if has_only_singles && has_few_values {
             &[Form::Stacked, Form::Upright]
         } else if has_only_singles {
@@ -378,10 +373,21 @@ impl Columns<'_> {
         lane.is_continued || is_alone || has_too_many_values || lane.n_actors >= TABLE_ACTORS_MIN
     }
 
-    /// Returns the column of each lane at its height.
-    fn build_columns(&self, forms: &PerLane<Form>) -> PerLane<Block> {
+    /// Returns the column of each lane at its height. All begin below the highest head, so one may
+    /// not fit after all.
+    fn build_columns(&self, forms: &PerLane<Form>) -> Option<PerLane<Block>> {
         let lanes = &self.needs.lanes;
-        let cells = self.measure_cells(forms);
+        let with_forms = || lanes.iter().zip(forms.iter().copied());
+        let heads = with_forms().map(|(lane, form)| self.head_height(lane, form));
+        let room = self.room(heads.max()?);
+        let is_too_high = |(lane, form): (&Lane<'_>, Form)| {
+            self.packed_height(lane, form, lane.cell(form, self.scale)) > room.height
+        };
+        if with_forms().any(is_too_high) {
+            return None;
+        }
+
+        let cells = self.measure_cells(forms, room.height);
         let all_cells = cells
             .iter()
             .copied()
@@ -389,17 +395,19 @@ impl Columns<'_> {
 
         let mut blocks = Vec::new();
         for (index, lane) in lanes.indices().zip(lanes.iter()) {
-            let room = self.room_for(lane);
             // Lanes with equally many actors have the same rows.
-            let alike = lanes
-                .iter()
-                .zip(cells.iter())
-                .filter(|(other, _)| other.n_actors == lane.n_actors);
-            let height = alike.map(|(_, cell)| cell.height).fold(0, i32::max);
-            let tag = lane.outer_tag_size(forms[index], self.scale.font).height;
+            let alike = with_forms().zip(cells.iter());
+            let alike = alike.filter(|((other, _), _)| other.n_actors == lane.n_actors);
+            let (mut height, mut tab_rise, mut pitch_min) = (0, 0, 0);
+            for ((other, form), cell) in alike {
+                height = height.max(cell.height);
+                tab_rise = tab_rise.max(other.tab_rise(form, self.scale));
+                pitch_min = pitch_min.max(cell.height + self.card_gap(other, form));
+            }
             let cell = cells[index];
-            let pitch = self.choose_pitch(lane, height, room.height - tag);
-            let pitch = pitch.max(cell.height + tag);
+            let pitch_max = (room.height - cell.height) / (lane.n_actors - 1).max(1);
+            let pitch = self.choose_pitch(lane, height, tab_rise, room.height);
+            let pitch = pitch.max(pitch_min.min(pitch_max));
             let mut block =
                 Block::line(Formation::Column, forms[index], cell, lane.n_actors, pitch);
             if cell.y == 0 {
@@ -408,31 +416,26 @@ impl Columns<'_> {
 
             // Single shapes stay level, even if one has a longer list.
             let is_level = self.needs.has_only_singles() && all_cells.height <= room.height;
-            let offset_y = if is_level {
-                cell.y - all_cells.y
-            } else {
-                // The cards make way for the last tag only if they have to.
-                (room.height / 2 - block.bounds().bottom() - tag).min(0)
-            };
+            let offset_y = i32::from(is_level) * (cell.y - all_cells.y);
             block.shift(point(0, room.y + offset_y));
             blocks.push(block);
         }
 
-        let rise = self.measure_rise(&blocks);
+        let rise = self.measure_rise(&blocks, room);
         for block in &mut blocks {
             block.shift(point(0, -rise));
         }
-        PerLane::from_iter(blocks)
+        Some(PerLane::from_iter(blocks))
     }
 
     /// Returns how far single actors rise so that the picture is in the middle with its trunks,
     /// which use spare height. The many wires of groups are hidden most of the time.
-    fn measure_rise(&self, blocks: &[Block]) -> i32 {
+    fn measure_rise(&self, blocks: &[Block], room: Rect) -> i32 {
         if !self.needs.has_only_singles() {
             return 0;
         }
         let lowest = blocks.iter().map(|block| block.bounds().bottom()).max();
-        let spare = self.room().bottom() - lowest.unwrap_or(0);
+        let spare = room.bottom() - lowest.unwrap_or(0);
         let n_trunks = count_to_i32(self.needs.list_trunks().len());
         let spread_max = n_trunks * self.scale.em(TRUNK_SPREAD);
         (spare * n_trunks / (n_trunks + 2)).clamp(0, spread_max / 2)
@@ -440,17 +443,18 @@ impl Columns<'_> {
 
     /// Returns the cell of each lane. Those with the shape in the middle of their height become
     /// equally high, as far as they are similar and have room.
-    fn measure_cells(&self, forms: &PerLane<Form>) -> PerLane<Rect> {
+    fn measure_cells(&self, forms: &PerLane<Form>, room: i32) -> PerLane<Rect> {
         let lanes = || self.needs.lanes.iter().zip(forms.iter().copied());
         let mut cells: Vec<Rect> = lanes()
             .map(|(lane, form)| lane.cell(form, self.scale))
             .collect();
 
         // The width is what limits a dense table, so its rows fill the height.
+        let gaps = lanes().map(|(lane, form)| self.card_gap(lane, form));
+        let gap = gaps.fold(PREFERRED_CARD_GAP.of(self.scale.card_gap), i32::max);
         for ((lane, _), cell) in lanes().zip(&mut cells) {
             if self.is_dense_table(lane) && cell.y == 0 {
-                let pitch = self.room_for(lane).height / self.count_rows();
-                let height = pitch - PREFERRED_CARD_GAP.of(self.scale.card_gap);
+                let height = (room + gap) / self.count_rows() - gap;
                 let height = height.min(self.scale.em(TABLE_ROW_HEIGHT_MAX));
                 cell.height = cell.height.max(height - height % 2);
             }
@@ -460,7 +464,6 @@ impl Columns<'_> {
             if cell.y != 0 || !lane.contents[0].has_card {
                 return cell;
             }
-            let room = self.room_for(lane).height;
             let mut height = cell.height;
             for ((other_lane, _), other) in lanes().zip(&cells) {
                 let stretch_max = if other_lane.n_actors == lane.n_actors {
@@ -485,9 +488,10 @@ impl Columns<'_> {
 
     /// Returns the distance from one actor to the next. They stay close enough to be seen as a
     /// group, unless the queues of a game need the height.
-    fn choose_pitch(&self, lane: &Lane<'_>, cell_height: i32, height: i32) -> i32 {
-        // Tables begin and end together, which leaves room for labels between fewer actors.
-        let n_rows = if self.is_dense_table(lane) {
+    fn choose_pitch(&self, lane: &Lane<'_>, cell_height: i32, tab_rise: i32, height: i32) -> i32 {
+        // Where the gaps are tight, all lanes begin and end together, which leaves room for labels
+        // between fewer actors.
+        let n_rows = if self.is_dense_table(lane) || self.needs.has_many_groups() {
             self.count_rows()
         } else {
             lane.n_actors
@@ -500,7 +504,9 @@ impl Columns<'_> {
             // This leaves the height of half an actor free.
             height * 2 / (2 * n_rows + 1)
         };
-        let preferred = share.max(cell_height + PREFERRED_CARD_GAP.of(self.scale.card_gap));
+        // A tab has to be plainly nearer to its own card than to the one above.
+        let gap = PREFERRED_CARD_GAP.of(self.scale.card_gap);
+        let preferred = share.max(cell_height + gap.max(tab_rise + self.scale.card_gap));
         let first_to_last = (preferred * (n_rows - 1)).min(height - cell_height);
         first_to_last / (lane.n_actors - 1).max(1)
     }
@@ -550,6 +556,17 @@ impl Columns<'_> {
         let is_first = !needs.is_inner_gap(index.gap_before());
         let is_last = !needs.is_inner_gap(index.gap_after());
         let is_left_free = !needs.has_wires_across(index.gap_before());
+        // The strip of a band would lie behind all the wires of a gap.
+        let inner_gap = if is_first {
+            index.gap_after()
+        } else {
+            index.gap_before()
+        };
+        let outer_notes = if lane.has_bands && needs.has_wires_across(inner_gap) {
+            OuterNotes::InMargins
+        } else {
+            outer_notes
+        };
         let is_left = if is_first {
             !is_last && outer_notes == OuterNotes::InMargins
         } else if is_last {

@@ -26,8 +26,6 @@ pub(crate) struct RoleContents {
     pub is_uniform: bool,
     /// The width of the widest tag that names a state; 0 for none.
     pub tag_width: Percent,
-    /// Whether all their tags are about faults, and so are rarely seen.
-    pub has_only_fault_tags: bool,
     /// The width of the widest speech bubble.
     pub bubble_width: Percent,
     /// Whether their rows continue in a grid, whose panels take the place of cards.
@@ -50,6 +48,8 @@ pub(crate) struct ValueWidths {
     pub old_value: Percent,
     /// Whether it is a row of cells.
     pub is_list: bool,
+    /// Whether it is a row of dots.
+    pub is_dots: bool,
 }
 
 impl RoleContents {
@@ -92,7 +92,6 @@ impl RoleContents {
             values,
             is_uniform: can_share_headings(names_by_actor),
             tag_width: state_tag::reserved_width_percent(picture, role),
-            has_only_fault_tags: state_tag::are_only_about_faults(picture, role),
             bubble_width,
             is_continued,
             classic: (picture.view() == View::Cards).then(|| CardContents::measure(picture, role)),
@@ -107,6 +106,7 @@ impl ValueWidths {
         self.name = self.name.max(name_width);
         self.value = self.value.max(value_width_percent(register));
         self.is_list |= matches!(register.form, ValueForm::Cells { .. });
+        self.is_dots |= matches!(register.form, ValueForm::Dots { .. });
         if may_change && is_short_number(register) {
             self.old_value = card::max_value_width_percent(register) + ARROW_WIDTH;
         }

@@ -7,7 +7,7 @@ use crate::geometry::{Rect, Side, point};
 use crate::layout::figure::Form;
 use crate::layout::index::{GapIndex, LaneIndex, LanePair, PerLane};
 use crate::layout::needs::{DiagramSize, Needs};
-use crate::layout::note::bracket_depth;
+use crate::layout::note::band_padding;
 use crate::layout::plan::{Block, Formation, Plan};
 use crate::layout::queue;
 use crate::layout::scale::Scale;
@@ -24,8 +24,8 @@ const SLANTED_ARROW_ROOM: Percent = Percent(ARROW_ROOM.0 / 4);
 /// The narrowest gap in which crossing wires can be followed, and a refusal has room for its
 /// reason.
 const BUSY_GAP: Percent = Percent(950);
-/// The narrowest other gap with wires between two tables.
-const TABLE_GAP: Percent = Percent(330);
+/// The narrowest other gap with wires, if the width is tight.
+const TIGHT_GAP: Percent = Percent(330);
 /// The room in which the messages of a hidden role come in.
 pub(super) const HIDDEN_GAP: Percent = Percent(220);
 /// The gap before a diagram.
@@ -37,6 +37,8 @@ const QUEUE_MARGIN: Percent = Percent(100);
 
 /// The widest gap, in percent of the picture's width.
 const GAP_MAX: Percent = Percent(38);
+/// The least that the busiest gap gets among many groups, in the same unit: of cards, and of tables.
+const BUSY_SHARES_MIN: [Percent; 2] = [Percent(18), Percent(15)];
 /// The least that lanes must leave free if messages pass between them, in the same unit.
 const MESSAGE_ROOM_MIN: Percent = Percent(22);
 /// What the gaps keep beyond their needs when the margins are made equal, in the same unit.
@@ -170,8 +172,7 @@ fn needs_room_for_messages(needs: &Needs<'_>) -> bool {
 fn measure_lanes(needs: &Needs<'_>, scale: Scale, blocks: &PerLane<Block>) -> PerLane<i32> {
     let widths = blocks.indices().map(|index| {
         let name = needs.lanes[index].name_size(scale.font);
-        let tag = needs.lanes[index].outer_tag_size(blocks[index].form, scale.font);
-        let width = blocks[index].bounds().width.max(name.width).max(tag.width);
+        let width = blocks[index].bounds().width.max(name.width);
         if needs.boxed_lanes() == Some(LanePair::new(index, index)) {
             return width.max(needs.box_spacing(scale).title.width);
         }
@@ -269,7 +270,7 @@ impl Gaps<'_> {
             return Span {
                 min,
                 max: self.width,
-                weight: i32::from(is_margin && !self.are_tables()) * weight,
+                weight: i32::from(is_margin && !self.is_tight()) * weight,
             };
         }
 
@@ -307,6 +308,11 @@ impl Gaps<'_> {
         self.blocks.iter().any(|block| block.form == Form::DenseRow)
     }
 
+    /// Returns whether the lanes leave so little width that only the busiest gap gets all it needs.
+    fn is_tight(&self) -> bool {
+        self.needs.has_many_groups() || self.are_tables()
+    }
+
     /// Returns whether a gap has the most wires, and these cross or carry the reasons for refusals.
     fn is_busy(&self, gap: GapIndex) -> bool {
         let needs = self.needs;
@@ -331,9 +337,9 @@ impl Gaps<'_> {
             return scale.em(HIDDEN_GAP);
         }
 
-        // Tables leave room for the labels of one gap. The others stand at the ends of their lanes.
-        if self.are_tables() && n_lines > 1 && !self.is_busy(gap) {
-            return scale.em(TABLE_GAP);
+        // The labels of the other gaps then stand at the ends of their lanes.
+        if self.is_tight() && n_lines > 1 && !self.is_busy(gap) {
+            return scale.em(TIGHT_GAP);
         }
 
         let label = needs.gap_label_size(gap, scale.font, n_lines);
@@ -344,7 +350,9 @@ impl Gaps<'_> {
         };
         let for_label = label.width + scale.em(arrow_room);
         if self.is_busy(gap) {
-            return for_label.max(scale.em(BUSY_GAP));
+            let share = BUSY_SHARES_MIN[usize::from(self.are_tables())].of(self.width);
+            let share = i32::from(needs.has_many_groups()) * share;
+            return for_label.max(scale.em(BUSY_GAP)).max(share);
         }
         for_label
     }
@@ -383,15 +391,11 @@ impl Gaps<'_> {
         // Notes may always take two lines. Once labels have to wrap, they also get a smaller font.
         if n_label_lines == 1 {
             lane.notes_size(font, font.label_font_size(), 2).width
-        } else if lane.is_continued || self.are_tables() && lane.n_brackets == 0 {
-            // The empty cells of a grid have room for words, and so have the ends of a table.
-            bracket_depth(lane.n_brackets, font)
+        } else if lane.is_continued || self.is_tight() && !lane.has_bands {
+            // The empty cells of a grid have room for words, and so have the ends of a lane.
+            i32::from(lane.has_bands) * band_padding(font)
         } else {
-            // Two brackets seldom overlap, and then share the room of their labels.
-            let extra_brackets =
-                bracket_depth(lane.n_brackets.max(1), font) - bracket_depth(1, font);
             lane.notes_size(font, font.tag_font_size(), 2).width
-                - i32::from(self.are_tables()) * extra_brackets
         }
     }
 

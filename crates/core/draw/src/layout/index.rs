@@ -84,6 +84,7 @@ impl LanePair {
 }
 
 /// One value for each lane. It works like a slice that is indexed by [`LaneIndex`].
+#[derive(Clone)]
 pub(super) struct PerLane<T>(Vec<T>);
 
 impl<T> PerLane<T> {

@@ -6,12 +6,11 @@ use crate::layout::card::{self, FontMetrics};
 use crate::layout::contents::{RoleContents, role_name};
 use crate::layout::figure::{self, Figure, Form};
 use crate::layout::note;
-use crate::layout::note::bracket_depth;
 use crate::layout::scale::Scale;
-use crate::layout::state_tag;
 use crate::number::Percent;
 use scene::Picture;
 use scene::cast::RoleIndex;
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 /// The actors of one role.
@@ -25,14 +24,24 @@ pub(super) struct Lane<'a> {
     name_width: Percent,
     /// The words that stand beside them at some time.
     notes: BTreeSet<&'a str>,
-    /// The most brackets that do so at once.
-    pub n_brackets: i32,
+    /// Whether some of those words are the names of bands.
+    pub has_bands: bool,
     /// How far the halos of sets reach out from them, if they stand in a circle.
     pub halo_width: i32,
     /// Whether the scene hides them. They are then points at the edge of the picture.
     pub is_hidden: bool,
     /// Whether their rows continue in the diagram.
     pub is_continued: bool,
+    /// The results of [`Lane::measure_cell`]. The search for a plan asks for each many times.
+    cells: RefCell<Vec<(Form, Scale, Cell)>>,
+}
+
+/// The room for one actor that is enough in every picture.
+#[derive(Clone, Copy)]
+struct Cell {
+    /// Relative to the centre of its shape.
+    area: Rect,
+    tab_rise: i32,
 }
 
 impl<'a> Lane<'a> {
@@ -48,10 +57,11 @@ impl<'a> Lane<'a> {
                 .collect(),
             name_width: Percent::bold_width(&role_name(pictures[0], role)),
             notes: BTreeSet::new(),
-            n_brackets: 0,
+            has_bands: false,
             halo_width: 0,
             is_hidden: pictures[0].options().hidden_roles.contains(&role),
             is_continued,
+            cells: RefCell::default(),
         };
         for picture in pictures {
             lane.add_callouts(picture);
@@ -70,14 +80,6 @@ impl<'a> Lane<'a> {
             .unwrap_or(0)
     }
 
-    /// Returns the height of a tag that may stand above the cards in any picture, or 0.
-    pub fn upper_tag_height(&self, form: Form, font: FontMetrics) -> i32 {
-        let above = self.contents.iter();
-        let above = above.filter(|it| form == Form::TableColumn && it.has_only_fault_tags);
-        let heights = above.map(|it| state_tag::tag_size(it.tag_width, font).height);
-        heights.max().unwrap_or(0)
-    }
-
     /// Returns the size of the role's name, with the space around it.
     pub fn name_size(&self, font: FontMetrics) -> Size {
         if self.name_width == Percent::ZERO {
@@ -89,7 +91,7 @@ impl<'a> Lane<'a> {
         }
     }
 
-    /// Returns the room that its brackets and its largest note need beside or below it.
+    /// Returns the room that its largest note needs beside or below it.
     pub fn notes_size(&self, font: FontMetrics, font_size: i32, n_lines: usize) -> Size {
         let sizes = self
             .notes
@@ -98,7 +100,7 @@ impl<'a> Lane<'a> {
         let Some(largest) = sizes.reduce(Size::max) else {
             return Size::ZERO;
         };
-        let before = bracket_depth(self.n_brackets.max(1), font) + 2 * note::GAP;
+        let before = note::pointer_length(font) + note::GAP;
         Size {
             width: before + largest.width,
             height: before + largest.height,
@@ -109,10 +111,7 @@ impl<'a> Lane<'a> {
     pub fn figures(&self, form: Form, scale: Scale) -> impl Iterator<Item = Figure> {
         self.contents.iter().map(move |contents| {
             if self.is_hidden {
-                return Figure {
-                    card: card::badge_only_card(1),
-                    headings: Vec::new(),
-                };
+                return Figure::plain(card::badge_only_card(1));
             }
             figure::lay_out(contents, form, scale, self.name_size(scale.font).width)
         })
@@ -120,31 +119,49 @@ impl<'a> Lane<'a> {
 
     /// Returns the room around the shape of an actor that is enough in every picture.
     pub fn cell(&self, form: Form, scale: Scale) -> Rect {
-        let bounds = self.figures(form, scale).map(|figure| figure.bounds());
-        let mut cell = bounds.reduce(Rect::union).expect("there is a picture");
+        self.measure_cell(form, scale).area
+    }
 
+    /// Returns how far a tab may reach above that.
+    pub fn tab_rise(&self, form: Form, scale: Scale) -> i32 {
+        self.measure_cell(form, scale).tab_rise
+    }
+
+    /// Returns the least gap above a card, if that is `usual` without tabs.
+    pub fn gap_with_tab(&self, form: Form, scale: Scale, usual: i32) -> i32 {
+        match self.tab_rise(form, scale) {
+            0 => usual,
+            rise => usual.max(rise + note::GAP),
+        }
+    }
+
+    /// Returns how far a band may reach above the first card.
+    pub fn band_rise(&self, scale: Scale) -> i32 {
+        i32::from(self.has_bands) * note::band_padding(scale.font)
+    }
+
+    fn measure_cell(&self, form: Form, scale: Scale) -> Cell {
+        let mut known = self.cells.borrow_mut();
+        if let Some((.., cell)) = known.iter().find(|it| (it.0, it.1) == (form, scale)) {
+            return *cell;
+        }
+
+        let figures = Vec::from_iter(self.figures(form, scale));
+        let bounds = figures.iter().map(Figure::bounds);
+        let mut area = bounds.reduce(Rect::union).expect("there is a picture");
         // The values of a mirrored card borrow their room from the lane before.
         if form == Form::Mirrored {
-            cell.width = 2 * cell.right();
-            cell.x = 0;
+            area.width = 2 * area.right();
+            area.x = 0;
         }
+        let tops = figures.iter().map(|it| it.body().top() - it.tab_rise);
+        let tab_rise = area.top() - tops.fold(area.top(), i32::min);
+        let cell = Cell { area, tab_rise };
+        known.push((form, scale, cell));
         cell
     }
 
-    /// Returns the size of the largest tag, if that stands below the cards, with a gap that keeps
-    /// it nearer to its own card than to the next.
-    pub fn outer_tag_size(&self, form: Form, font: FontMetrics) -> Size {
-        let with_card = self.contents.iter().filter(|contents| contents.has_card);
-        match with_card.map(|contents| contents.tag_width).max() {
-            Some(width) if form == Form::Bare && width > Percent::ZERO => {
-                let size = state_tag::tag_size(width, font);
-                Size::new(size.width, size.height + size.height / 2 + note::GAP)
-            }
-            _ => Size::ZERO,
-        }
-    }
-
-    /// Records the callouts about its actors. One that is about several of them needs a bracket.
+    /// Records the callouts about its actors. One that is about several of them names a band.
     fn add_callouts(&mut self, picture: &'a Picture) {
         let by_moment = picture.options().callouts.by_moment();
         for callout in by_moment.into_iter().flatten().flatten() {
@@ -153,13 +170,11 @@ impl<'a> Lane<'a> {
             if n_own_actors > 0 {
                 self.notes.insert(&callout.text);
             }
-            if n_own_actors > 1 {
-                self.n_brackets = self.n_brackets.max(1);
-            }
+            self.has_bands |= n_own_actors > 1;
         }
     }
 
-    /// Records the verdict that stands at a bracket when its actors disagree.
+    /// Records the verdict that names a band when its actors disagree.
     fn add_verdict(&mut self, picture: &'a Picture) {
         let comparison = picture.traffic().comparison.as_ref();
         if let Some(comparison) = comparison
@@ -167,11 +182,11 @@ impl<'a> Lane<'a> {
             && comparison.ends_story
         {
             self.notes.insert(&comparison.verdict);
-            self.n_brackets = self.n_brackets.max(1);
+            self.has_bands = true;
         }
     }
 
-    /// Records the brackets and the names of the outlined sets of its actors.
+    /// Records the halos and the names of the outlined sets of its actors.
     fn add_outlines(&mut self, picture: &'a Picture) {
         let options = picture.options();
         if !options.outlined_roles.contains(&self.role) {
@@ -180,7 +195,7 @@ impl<'a> Lane<'a> {
 
         // A still picture has one set, and in a run two may overlap.
         let n_sets = if options.outlines.is_empty() { 1 } else { 2 };
-        self.n_brackets = self.n_brackets.max(n_sets);
+        self.has_bands = true;
         self.halo_width = self.halo_width.max(n_sets * note::HALO_WIDTH);
 
         for name in &picture.traffic().outline_names {

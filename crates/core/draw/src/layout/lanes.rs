@@ -1,31 +1,30 @@
-//! Finds the largest scale at which the roles of a picture fit, each in a lane of its own.
+//! Finds the best plan for the roles of a picture, each in a lane of its own.
 //!
 //! Text on a slide should be as large as possible, but larger cards leave less room for the
 //! messages between them. Cards also change their form when space is short, so no formula gives the
-//! best size. Instead, each viewport lists a few scales, and we try them in descending order.
-//!
-//! For example, a slide offers the font sizes 30, 25, 21 and 17. The four cards of the Paxos scene
-//! `prepare` and their messages do not fit at 30. At 25, the cards leave enough of the width for
-//! the labels, so the search ends there. What room is left then goes to the shapes and the padding.
+//! best size. Instead, each viewport lists a few scales, and we compare the plans at those by one
+//! cost, which `plan` defines: small text, wrapped labels, narrow cards and dense tables all add to
+//! it. What room the cheapest plan leaves then goes to the shapes and the padding.
 //!
 //! The search never fails. If even the smallest scale is too large, it continues in an ever larger
-//! viewport, and the browser scales the result down.
+//! viewport, and the browser scales the result down. It ends when the size of the text alone costs
+//! as much as the best plan so far.
 //!
-//! One attempt is made by `columns` for roles side by side, by `bands` for roles one below the
+//! One attempt is made by `columns` for roles side by side, by `rows` for roles one below the
 //! other, or by `system` for services that share columns. Each returns a plan or gives up.
 
 use crate::geometry::{ORIGIN, Rect, Size};
 use crate::layout::assemble::assemble;
 use crate::layout::columns::Grouping;
-use crate::layout::figure::Form;
 use crate::layout::needs::{DiagramRequest, Needs, RoleBoxSpacing};
-use crate::layout::plan::{Block, MARGIN, Plan};
-use crate::layout::scale::{Growth, HUGE, LARGE, Scale};
+use crate::layout::plan::{MARGIN, Plan, cost_of_size};
+use crate::layout::scale::{Growth, HUGE, MEDIUM, Scale};
 use crate::layout::system::planner::Spacing;
-use crate::layout::viewport::{Viewport, WIDE};
-use crate::layout::{Layout, bands, columns, system};
+use crate::layout::viewport::Viewport;
+use crate::layout::{Layout, columns, rows, system};
 use crate::number::Percent;
 use scene::Picture;
+use std::iter::successors;
 
 /// The radius of shapes in a picture without cards, in percent of the font size.
 const BARE_RADIUS: Percent = Percent(138);
@@ -46,8 +45,8 @@ const GROWN_SHAPES_SHARE_MAX: Percent = Percent(99);
 const DIAGRAM_SHARE_MIN: Percent = Percent(95);
 /// The step by which a viewport grows until a picture fits, in percent.
 const VIEWPORT_GROWTH: Percent = Percent(3);
-/// The most such steps that tables may take although cards would fit.
-const TABLE_ENLARGEMENTS_MAX: usize = 4;
+/// What huge cards cost if there are many. They may fit, but leave their wires too short to follow.
+const CROWDED_COST: i32 = 250;
 
 /// Arranges the actors of a picture, and leaves room for a diagram if there is one.
 ///
@@ -81,90 +80,87 @@ fn overflows(size: Size, limit: Size) -> bool {
     size.width > limit.width || size.height > SHARED_HEIGHT_MAX.of(limit.height)
 }
 
-/// The search for the largest scale at which some pictures fit.
+/// Gives a viewport more units. The cards stay the same, so they fit eventually.
+fn enlarge(viewport: Viewport) -> Viewport {
+    Viewport {
+        width: viewport.width + VIEWPORT_GROWTH.of(viewport.width),
+        height: viewport.height + VIEWPORT_GROWTH.of(viewport.height),
+        ..viewport
+    }
+}
+
+/// The search for the best plan of some pictures.
 #[derive(Clone, Copy)]
 struct PlanSearch<'a> {
     needs: &'a Needs<'a>,
     /// Grows if the pictures do not fit at any scale.
     viewport: Viewport,
-    /// The scales to try first, in descending order.
-    larger_scales: &'static [Scale],
     smallest_scale: Scale,
     grouping: Grouping,
 }
 
 impl<'a> PlanSearch<'a> {
     fn new(needs: &'a Needs<'a>, viewport: Viewport) -> PlanSearch<'a> {
-        let (&smallest_scale, larger_scales) = viewport
-            .scales
-            .split_last()
-            .expect("a viewport has a scale");
         PlanSearch {
             needs,
             viewport,
-            larger_scales,
-            smallest_scale,
+            smallest_scale: *viewport.scales.last().expect("a viewport has a scale"),
             grouping: Grouping::Cards,
         }
     }
 
-    /// Tries the scales from the largest to the smallest, and returns the first plan that fits.
-    fn run(mut self) -> Plan {
-        for &scale in self.larger_scales {
-            // Many huge cards may fit, but would leave their wires too short to follow.
-            if scale == HUGE && self.is_crowded() {
-                continue;
-            }
-            if let Some(plan) = self.try_groupings(scale)
-                && plan.size.height <= self.viewport.height
-                && !self.is_squeezed(&plan)
-            {
-                return self.grow_cards(plan);
-            }
-        }
+    /// Tries ever smaller text, and returns the cheapest plan.
+    fn run(self) -> Plan {
+        let at_own_size = self
+            .viewport
+            .scales
+            .iter()
+            .map(|scale| (*scale, self.viewport));
+        let enlarged = successors(Some(enlarge(self.viewport)), |last| Some(enlarge(*last)));
+        let attempts = at_own_size.chain(enlarged.map(|viewport| (self.smallest_scale, viewport)));
 
-        // Long lists in small print no longer look like actors, so a table may be a little smaller.
-        if columns::suits_tables(self.needs) {
-            let mut tables = PlanSearch {
-                grouping: Grouping::Tables,
-                ..self
-            };
-            for _ in 0..=TABLE_ENLARGEMENTS_MAX {
-                if let Some(plan) = tables.try_scale(self.smallest_scale, tables.viewport.size()) {
-                    return tables.grow_cards(plan);
+        let mut best: Option<(i32, PlanSearch<'a>, Plan)> = None;
+        for (scale, viewport) in attempts {
+            let font_size = scale.font.value_size;
+            let mut size_cost = cost_of_size(font_size, viewport.width, self.viewport.width);
+            if best.as_ref().is_some_and(|(cost, ..)| *cost <= size_cost) {
+                break;
+            }
+            size_cost += CROWDED_COST * i32::from(scale == HUGE && self.is_crowded());
+
+            for grouping in self.list_groupings(scale) {
+                let search = PlanSearch {
+                    viewport,
+                    grouping,
+                    ..self
+                };
+                let Some(plan) = search.find_fitting_plan(scale) else {
+                    continue;
+                };
+                // A phone is short of room in any form, and has the low ones first.
+                let cost =
+                    size_cost + i32::from(!viewport.is_tall) * plan.cost_of_arrangement(self.needs);
+                if best.as_ref().is_none_or(|(least, ..)| cost < *least) {
+                    best = Some((cost, search, plan));
                 }
-                tables.enlarge_viewport();
             }
         }
-
-        loop {
-            // A phone scrolls, so any height will do there.
-            if let Some(plan) = self.try_groupings(self.smallest_scale)
-                && (self.viewport.is_tall || plan.size.height <= self.viewport.height)
-            {
-                return self.grow_cards(plan);
-            }
-            self.enlarge_viewport();
-        }
+        let (_, search, plan) = best.expect("the viewport grows until there is one");
+        search.grow_cards(plan)
     }
 
-    /// Gives the viewport more units. The cards stay the same, so they fit eventually.
-    fn enlarge_viewport(&mut self) {
-        self.viewport.width += VIEWPORT_GROWTH.of(self.viewport.width);
-        self.viewport.height += VIEWPORT_GROWTH.of(self.viewport.height);
+    /// Tables are for small text. Large text has room for cards, or else is too large.
+    fn list_groupings(&self, scale: Scale) -> impl Iterator<Item = Grouping> + use<> {
+        let is_large = scale.font.value_size > MEDIUM.font.value_size;
+        let tables = (!is_large && columns::suits_tables(self.needs)).then_some(Grouping::Tables);
+        [Grouping::Cards].into_iter().chain(tables)
     }
 
-    /// Tries cards, and then tables rather than a small font. Keeps the grouping that fits.
-    fn try_groupings(&mut self, scale: Scale) -> Option<Plan> {
-        let scale = self.for_contents(scale);
-        self.grouping = Grouping::Cards;
-        let plan = self.try_scale(scale, self.viewport.size());
-        let is_large = scale.font.value_size >= LARGE.font.value_size;
-        if plan.is_some() || is_large || !columns::suits_tables(self.needs) {
-            return plan;
-        }
-        self.grouping = Grouping::Tables;
-        self.try_scale(scale, self.viewport.size())
+    fn find_fitting_plan(&self, scale: Scale) -> Option<Plan> {
+        let plan = self.try_scale(self.for_contents(scale), self.viewport.size())?;
+        // A phone scrolls rather than go below the smallest text.
+        let may_scroll = self.viewport.is_tall && scale == self.smallest_scale;
+        (may_scroll || plan.size.height <= self.viewport.height).then_some(plan)
     }
 
     /// Returns whether a group of actors stands beside another role, or in a circle of cards.
@@ -176,16 +172,6 @@ impl<'a> PlanSearch<'a> {
             .iter()
             .filter(|lane| !lane.is_hidden && lane.n_actors >= GROUP_SIZE_MIN)
             .any(|lane| has_several_roles || (needs.is_circle() && lane.n_values() > 0))
-    }
-
-    /// Returns whether a slide's large font fits only because names stand above their values, or
-    /// the largest one because labels wrap. Space comes before size.
-    fn is_squeezed(&self, plan: &Plan) -> bool {
-        let font_size = plan.scale.font.value_size;
-        let is_narrow = |block: &Block| matches!(block.form, Form::Compact | Form::Upright);
-        let is_large = self.viewport.width >= WIDE.width && font_size >= LARGE.font.value_size;
-        is_large && plan.blocks.iter().any(is_narrow)
-            || font_size == HUGE.font.value_size && plan.message_lines > 1
     }
 
     /// With no values and no diagram, shapes of the usual size would leave the picture empty.
@@ -248,8 +234,8 @@ impl<'a> PlanSearch<'a> {
         let room = self.room_for_actors(scale, size)?;
         let mut plan = if let Some(columns) = needs.picture().columns() {
             system::place(needs, columns, scale, room, self.tightest_spacing(scale))?
-        } else if needs.is_in_bands() {
-            bands::place(needs, scale, room)?
+        } else if needs.is_in_rows() {
+            rows::place(needs, scale, room)?
         } else {
             columns::place(needs, scale, room, self.grouping)?
         };

@@ -19,7 +19,7 @@
 //! ```
 //!
 //! Each actor is a *card*, which holds its shape and its values. Each role has a *lane*, which is
-//! a column here, and a horizontal *band* on a phone. The gaps differ, because each has room for
+//! a column here, and a row on a phone. The gaps differ, because each has room for
 //! the messages that cross it: the wire to the acceptor runs from x = -61 to 151, while nothing
 //! passes between the last two lanes. Wires that skip a lane go around it on a *trunk*.
 //!
@@ -40,8 +40,8 @@
 //! pictures, that leads here:
 //!
 //! 1. `needs` measures what a picture and its neighbouring slides have to show.
-//! 2. `lanes` tries each `scale` until the lanes fit into a *plan*, which gives each actor a
-//!    *cell* that is large enough on all those slides. Start reading there.
+//! 2. `lanes` compares the *plans* at each `scale`. A plan gives each actor a *cell* that is large
+//!    enough on all those slides. Start reading there.
 //! 3. `assemble` puts the picture's own cards, which `figure` lays out, into these cells.
 //! 4. `route` adds the wires. Actors of one lane that send to each other are *peers*, and are
 //!    joined by arcs or stand in a circle.
@@ -51,7 +51,6 @@
 //! themselves, in [`crate::diagram`].
 
 mod assemble;
-mod bands;
 pub(crate) mod bounds;
 pub(crate) mod builder;
 pub(crate) mod card;
@@ -72,6 +71,7 @@ pub(crate) mod note;
 mod plan;
 pub(crate) mod queue;
 pub(crate) mod route;
+mod rows;
 pub(crate) mod scale;
 pub(crate) mod shapes;
 pub(crate) mod state_tag;

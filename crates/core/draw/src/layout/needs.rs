@@ -21,6 +21,8 @@ const CIRCLE_ACTORS_MAX: i32 = 8;
 const CIRCLE_VALUES_MAX: i32 = 10;
 /// The widest value in a circle, in percent of the font size.
 const CIRCLE_VALUE_WIDTH_MAX: Percent = Percent(850);
+/// With this many lanes, the wires between groups need all the width that they can get.
+const MANY_LANES_MIN: usize = 4;
 /// The most peers in a line that leave room for their messages on a phone.
 const PHONE_LINE_ACTORS_MAX: i32 = 4;
 
@@ -181,6 +183,12 @@ impl<'a> Needs<'a> {
             .all(|lane| lane.is_hidden || lane.n_actors == 1)
     }
 
+    /// Returns whether there are many lanes, and not just a single actor in each.
+    pub fn has_many_groups(&self) -> bool {
+        let visible = self.lanes.iter().filter(|lane| !lane.is_hidden);
+        visible.count() >= MANY_LANES_MIN && !self.has_only_singles()
+    }
+
     /// Returns whether one of the pictures marks messages as refusals.
     pub fn has_refusals(&self) -> bool {
         self.pictures
@@ -271,7 +279,7 @@ impl<'a> Needs<'a> {
 
     /// Returns whether roles follow each other downwards. A single role has the whole width for a
     /// row, unless its peers or a diagram need it.
-    pub fn is_in_bands(&self) -> bool {
+    pub fn is_in_rows(&self) -> bool {
         let is_row = match self.visible_lanes()[..] {
             [index] => self.lanes[index].n_actors < CIRCLE_ACTORS_MIN || !self.has_peers(index),
             _ => false,
@@ -340,13 +348,13 @@ impl<'a> Needs<'a> {
     }
 }
 
-/// Returns whether the actors of two pictures stand alike: in a circle, in bands or in columns.
+/// Returns whether the actors of two pictures stand alike: in a circle, in rows or in columns.
 pub(crate) fn have_same_formation(one: &Picture, other: &Picture) -> bool {
     let one = Needs::measure(vec![one], None, false);
     let other = Needs::measure(vec![other], None, false);
     let is_lone_circle =
         |needs: &Needs<'_>| needs.is_circle() && needs.picture().diagram().is_none();
     is_lone_circle(&one) == is_lone_circle(&other)
-        && one.is_in_bands() == other.is_in_bands()
+        && one.is_in_rows() == other.is_in_rows()
         && one.boxed_lanes() == other.boxed_lanes()
 }

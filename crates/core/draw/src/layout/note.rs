@@ -1,15 +1,16 @@
-//! Measures what stands beside actors: brackets, and a few words such as a callout or the name of
-//! a set.
+//! Measures what stands beside actors: a few words such as a callout or the name of a band.
 
-use crate::geometry::{ORIGIN, Rect, RelativeSize, Side, Size};
+use crate::geometry::{ORIGIN, Rect, RelativeSize, Size};
 use crate::layout::card::FontMetrics;
 use crate::number::{Percent, count_to_i32};
 use markup::measure::bold_text_width;
 
 /// The gap that a note keeps to other things.
 pub(crate) const GAP: i32 = 3;
-/// The gap between a card and the tick of its bracket.
-pub(crate) const TICK_GAP: i32 = 5;
+/// The length of the line from a callout to its card, in percent of the font size of messages.
+const POINTER_LENGTH: Percent = Percent(75);
+/// How far a band reaches beyond its cards, in percent of the font size of values.
+const BAND_PADDING: Percent = Percent(36);
 /// The width that each set adds to the halo of a member.
 pub(crate) const HALO_WIDTH: i32 = 6;
 /// The distance from one line to the next, in percent of the font size.
@@ -64,11 +65,6 @@ impl<'a> Plate<'a> {
             self.font_size / 3
         }
     }
-
-    /// Returns how far its centre is from something on one side of which it stands.
-    pub fn distance_from(&self, side: Side) -> i32 {
-        GAP + self.area.size().towards(side) / 2
-    }
 }
 
 /// Returns a text in one line, and in two of similar length if it has a space for that.
@@ -91,10 +87,12 @@ pub(crate) fn measure(text: &str, font_size: i32, n_lines: usize) -> Size {
     Plate::new(form.unwrap_or_default(), font_size).area.size()
 }
 
-/// Returns how far this many brackets reach out from their cards.
-pub(crate) fn bracket_depth(n_brackets: i32, font: FontMetrics) -> i32 {
-    if n_brackets == 0 {
-        return 0;
-    }
-    TICK_GAP + n_brackets * font.message_font_size() / 2
+/// Returns the length of the line from a callout to its card.
+pub(crate) fn pointer_length(font: FontMetrics) -> i32 {
+    POINTER_LENGTH.of(font.message_font_size())
+}
+
+/// Returns how far a band reaches beyond its cards.
+pub(crate) fn band_padding(font: FontMetrics) -> i32 {
+    font.percent_of_value_size(BAND_PADDING)
 }

@@ -14,6 +14,7 @@ use crate::layout::figure::{Figure, Form, shape_extent};
 use crate::layout::index::{LaneIndex, LanePair, PerLane};
 use crate::layout::needs::Needs;
 use crate::layout::plan::{Formation, Plan, TRUNK_PITCH};
+use crate::layout::state_tag::has_tags_while_working;
 use crate::number::{Percent, count_to_i32};
 use scene::View;
 use scene::cast::Actor;
@@ -162,6 +163,12 @@ impl Router<'_> {
         let anchor = block.anchors[index];
         let body = figure.body().shifted(anchor);
 
+        // Wires from above end over the tab of an actor that may have one while it gets messages.
+        let is_from_above = self.needs.is_in_rows() || block.formation == Formation::Circle;
+        let has_tab = is_from_above && has_tags_while_working(self.needs.picture(), actor.role);
+        let rise = i32::from(has_tab) * figure.tab_rise;
+        let body = body.union(body.shifted(point(0, -rise)));
+
         // A neighbouring slide may have a higher card, whose wires stay level here.
         let middle = point(body.x, anchor.y + block.cell.y);
         let middle = body.grown(-card.radius).nearest_to(middle);
@@ -169,7 +176,7 @@ impl Router<'_> {
         let is_bare = card.slots.is_empty() && !card.has_border && block.form != Form::TableRow;
         // Between single actors, wires are level with their shapes, and leave the rest to notes.
         let is_level =
-            self.needs.has_only_singles() && card.name.is_none() && !self.needs.is_in_bands();
+            self.needs.has_only_singles() && card.name.is_none() && !self.needs.is_in_rows();
         End {
             lane,
             index,
@@ -181,7 +188,7 @@ impl Router<'_> {
 
     /// Returns the side on which the next lane is.
     fn forwards(&self) -> Side {
-        if self.needs.is_in_bands() {
+        if self.needs.is_in_rows() {
             Side::Below
         } else {
             Side::Right
@@ -209,8 +216,8 @@ impl Router<'_> {
         let block = &self.plan.blocks[end.lane];
         match block.formation {
             Formation::Circle => vec![end.exit_towards(target)],
-            // In a band, the wires of a column run beside it.
-            Formation::Column if self.needs.is_in_bands() => {
+            // In a row, the wires of a column run beside it.
+            Formation::Column if self.needs.is_in_rows() => {
                 let turn = point(block.bounds().left() - block.arc_room / 2, end.centre.y);
                 vec![
                     end.port(Side::Left, turn),

@@ -19,6 +19,9 @@ pub struct Scale {
     pub card_gap: i32,
 }
 
+/// The least radius at which a shape is 44 pixels wide on a laptop.
+const FINGER_RADIUS: i32 = 24;
+
 /// For a few actors.
 pub(crate) const HUGE: Scale = Scale {
     font: FontMetrics {
@@ -41,6 +44,18 @@ pub(crate) const LARGE: Scale = Scale {
     padding_x: 14,
     padding_y: 11,
     card_gap: 13,
+};
+
+/// The steps between those above and below. Without them, one unit too many would cost a fifth of
+/// the size.
+pub(crate) const BELOW_LARGE: Scale = LARGE.part_way(MEDIUM, 23);
+pub(crate) const BELOW_MEDIUM: Scale = Scale {
+    radius: FINGER_RADIUS,
+    ..MEDIUM.part_way(SMALL, 19)
+};
+pub(crate) const ABOVE_SMALL: Scale = Scale {
+    radius: FINGER_RADIUS,
+    ..MEDIUM.part_way(SMALL, 18)
 };
 
 /// For a dozen actors.
@@ -88,6 +103,25 @@ pub(crate) enum Growth {
 }
 
 impl Scale {
+    /// Returns the scale with a font size between its own and that of a `smaller` one.
+    const fn part_way(self, smaller: Scale, value_size: i32) -> Scale {
+        const fn mix(large: i32, small: i32, [part, whole]: [i32; 2]) -> i32 {
+            small + (large - small) * part / whole
+        }
+        let least = smaller.font.value_size;
+        let share = [value_size - least, self.font.value_size - least];
+        Scale {
+            font: FontMetrics {
+                value_size,
+                row_height: mix(self.font.row_height, smaller.font.row_height, share),
+            },
+            radius: mix(self.radius, smaller.radius, share),
+            padding_x: mix(self.padding_x, smaller.padding_x, share),
+            padding_y: mix(self.padding_y, smaller.padding_y, share),
+            card_gap: mix(self.card_gap, smaller.card_gap, share),
+        }
+    }
+
     /// Returns the same font with cards that are one step larger.
     pub(crate) fn grown(mut self, growth: Growth) -> Scale {
         match growth {

@@ -28,7 +28,7 @@ pub struct ShapeLayout {
 }
 
 impl ShapeLayout {
-    /// Returns the side of a role that has room for its notes and brackets. A circle has none.
+    /// Returns the side of a role that has room for its notes and bands. A circle has none.
     pub fn note_side(&self, role: RoleIndex) -> Option<Side> {
         self.note_sides.get(&role).copied()
     }

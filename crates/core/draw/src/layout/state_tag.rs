@@ -1,7 +1,8 @@
 //! Chooses and measures the tags that name an actor's state: crashed, isolated, or a word that has
-//! a mark, such as `leader`. A layout has room for the widest tag that an actor may ever get.
+//! a mark, such as `leader`. Each is drawn as a tab on the upper edge of its card, or below a shape
+//! without one. A layout has room for the widest tag that an actor may ever get.
 
-use crate::geometry::{Point, Rect, RelativeSize, Side, Size};
+use crate::geometry::{Point, Rect, RelativeSize, Size};
 use crate::layout::card::{ActorCard, FontMetrics};
 use crate::number::Percent;
 use scene::Picture;
@@ -10,9 +11,10 @@ use scene::diagram::DiagramKind;
 use scene::picture::colours::palette::Mark;
 use scene::picture::traffic::Tally;
 
-/// The height of a tag, in percent of its font size.
-const HEIGHT_PERCENT: Percent = Percent(104);
-/// The gap between the label of a tally and its boxes, in percent of its font size.
+/// The height of a tab, and its padding at both sides together, in percent of its font size.
+pub(crate) const TAB_HEIGHT: Percent = Percent(120);
+const TAB_PADDING: Percent = Percent(90);
+/// The gap between the label of a tally and its dots, in percent of its font size.
 const TALLY_GAP_PERCENT: Percent = Percent(15);
 
 /// A state of an actor that a tag can name.
@@ -45,7 +47,7 @@ pub(crate) fn current_text(picture: &Picture, actor: Actor) -> Option<&str> {
 pub(crate) fn reserved_width_percent(picture: &Picture, role: RoleIndex) -> Percent {
     let mut widest = Percent::ZERO;
     for tag in list_tags(picture, role) {
-        widest = widest.max(Percent::bold_width(tag.text));
+        widest = widest.max(tab_width_percent(tag.text));
     }
 
     // In the reader's own run, a tally takes the place of a tag.
@@ -63,10 +65,15 @@ pub(crate) fn has_tally(picture: &Picture, role: RoleIndex) -> bool {
     tallies.iter().any(|tally| tally.role == role)
 }
 
-/// Returns whether the actors of a role get a tag only if they crash or are isolated.
-pub(crate) fn are_only_about_faults(picture: &Picture, role: RoleIndex) -> bool {
+/// Returns whether the actors of a role may have a tag while they get messages.
+pub(crate) fn has_tags_while_working(picture: &Picture, role: RoleIndex) -> bool {
     let is_mark = |tag: &StateTag<'_>| matches!(tag.state, TaggedState::Marked(_));
-    !has_tally(picture, role) && !list_tags(picture, role).iter().any(is_mark)
+    has_tally(picture, role) || list_tags(picture, role).iter().any(is_mark)
+}
+
+/// Returns the width of the tab with a text, in percent of its font size.
+pub(crate) fn tab_width_percent(text: &str) -> Percent {
+    Percent::bold_width(text) + TAB_PADDING
 }
 
 /// Returns the size of a tag whose width is given in percent of its font size.
@@ -74,24 +81,23 @@ pub(crate) fn tag_size(width_percent: Percent, font: FontMetrics) -> Size {
     if width_percent == Percent::ZERO {
         return Size::ZERO;
     }
-    RelativeSize::new(width_percent, HEIGHT_PERCENT).at(font.tag_font_size())
+    RelativeSize::new(width_percent, TAB_HEIGHT).at(font.tag_font_size())
 }
 
 /// Returns the area of a tag on a card. Its width is given in percent of its font size.
 pub(crate) fn tag_rect(card: &ActorCard, width_percent: Percent, font: FontMetrics) -> Rect {
-    let size = tag_size(width_percent, font);
-    let to_centre = i32::from(card.is_tag_left_aligned) * size.width / 2;
-    Rect::from_centre(tag_position(card).moved(Side::Right, to_centre), size)
+    Rect::from_centre(tag_position(card), tag_size(width_percent, font))
 }
 
-/// Returns the point at which the tags of a card are anchored.
+/// Returns the middle of the tags of a card.
 pub(crate) fn tag_position(card: &ActorCard) -> Point {
     card.badge + card.tag_offset
 }
 
-/// Returns the width of a tally, in percent of its font size. Each box is one font size wide.
+/// Returns the width of a tally, in percent of its font size. Each dot is one font size wide.
 fn tally_width_percent(tally: &Tally) -> Percent {
-    Percent::regular_width(&tally.label) + TALLY_GAP_PERCENT + tally.needed * Percent::FULL
+    let dots = tally.needed * Percent::FULL;
+    Percent::regular_width(&tally.label) + TALLY_GAP_PERCENT + dots + TAB_PADDING
 }
 
 /// Lists the tags that the actors of a role may get.

@@ -1,7 +1,9 @@
 //! The viewports that pictures are laid out for: one for each kind of window, and one for paper.
 
 use crate::geometry::Size;
-use crate::layout::scale::{HUGE, LARGE, MEDIUM, SMALL, Scale, TINY};
+use crate::layout::scale::{
+    ABOVE_SMALL, BELOW_LARGE, BELOW_MEDIUM, HUGE, LARGE, MEDIUM, SMALL, Scale, TINY,
+};
 use crate::number::Percent;
 
 /// The smallest font size on a screen, in pixels. If a picture would have to get smaller, the page
@@ -17,7 +19,7 @@ pub struct Viewport {
     pub height: i32,
     /// The part of the height that each row of answers or other controls takes away.
     pub control_row_height: i32,
-    /// Whether roles are arranged in bands rather than lanes.
+    /// Whether roles are arranged in rows rather than lanes.
     pub is_tall: bool,
     /// The sizes that actors try, largest first.
     pub scales: &'static [Scale],
@@ -73,7 +75,15 @@ pub const WIDE: Viewport = Viewport {
     height: 456,
     control_row_height: 60,
     is_tall: false,
-    scales: &[HUGE, LARGE, MEDIUM, SMALL],
+    scales: &[
+        HUGE,
+        LARGE,
+        BELOW_LARGE,
+        MEDIUM,
+        BELOW_MEDIUM,
+        ABOVE_SMALL,
+        SMALL,
+    ],
     heights: &[height(100, 0)],
     fonts: &[
         font(30, 13),

@@ -122,13 +122,19 @@ pub(super) const COMMON_RULES: &[FallbackRule] = &[
     ),
     class("replaced", &[("fill", "--muted"), ("stroke", "none")]),
     class(
-        "bracket",
+        "pointer-line",
+        &[("stroke", "--tone"), ("stroke-width", "2")],
+    ),
+    class(
+        "set-band",
         &[
-            ("fill", "none"),
+            ("fill", "--tint"),
+            ("fill-opacity", ".7"),
+            ("fill-rule", "evenodd"),
             ("stroke", "--tone"),
-            ("stroke-width", "3"),
         ],
     ),
+    class("strike", &[("stroke", "--ink"), ("stroke-width", "1.5")]),
     class("member-halo", &[("fill", "--tint"), ("stroke", "--tone")]),
     class("plate", &[("fill", "--paper"), ("stroke", "none")]),
     inside(
@@ -180,6 +186,7 @@ pub(super) const COMMON_RULES: &[FallbackRule] = &[
             ("stroke-width", "6"),
         ],
     ),
+    inside("bad", "set-band", &[("stroke", "--alarm")]),
     inside("sign", "circle", &[("fill", "--alarm")]),
     inside(
         "sign",
@@ -255,6 +262,8 @@ pub(super) const SHAPE_RULES: &[FallbackRule] = &[
         "text",
         &[("fill", "--accent"), ("font-weight", "700")],
     ),
+    class("tab", &[("fill", "--accent")]),
+    class("tag", &[("fill", "--on-accent"), ("font-weight", "700")]),
     class("crown", &[("fill", "--accent")]),
     class("crashed", &[("stroke", "--paper"), ("stroke-width", "3")]),
     class("value", &[("text-anchor", "middle")]),

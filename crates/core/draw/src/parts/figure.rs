@@ -14,7 +14,7 @@ use crate::style::look::RoleLook;
 use protocol::format::replace_none_with_dash;
 use scene::cast::Actor;
 use scene::picture::describe;
-use scene::{DisplayRegister, Picture, ValueForm};
+use scene::{DisplayRegister, DotMeaning, Picture, ValueForm};
 use svg::node::element::{Group, Rectangle, Text};
 
 /// The radius of the corners of a ring around a card, in percent of the font size.
@@ -184,12 +184,10 @@ pub(crate) fn draw_register_value(
             let cell_width = card::list_cell_width_percent(widest);
             draw_list_cells(&entries, cell_width, n_cells, right)
         }
-        ValueForm::Dots {
-            members,
-            shows_majority,
-        } => {
+        ValueForm::Dots { members, meaning } => {
             classes.push("dots");
-            draw_membership_dots(members, *shows_majority, right)
+            classes.extend((*meaning == DotMeaning::Tally).then_some("counts"));
+            draw_membership_dots(members, *meaning == DotMeaning::Majority, right)
         }
     };
 

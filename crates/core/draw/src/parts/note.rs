@@ -1,9 +1,16 @@
 //! Draws a few words that stand beside something: a callout, or the name of a set.
 
+use crate::geometry::polyline::{self, Polyline};
 use crate::layout::note::{LINE_HEIGHT, Plate};
 use crate::number::count_to_i32;
 use crate::parts::figure::draw_rounded_rect;
-use svg::node::element::{Group, Text};
+use svg::node::element::{Group, Path, Text};
+
+/// Draws the lines from some words to what they are about.
+pub(crate) fn draw_pointers(lines: &[Polyline]) -> Path {
+    let data: String = lines.iter().map(|line| polyline::path_data(line)).collect();
+    Path::new().set("class", "pointer-line").set("d", data)
+}
 
 impl Plate<'_> {
     /// Adds it to a group.

@@ -4,7 +4,7 @@ use crate::geometry::{Point, Rect, point};
 use crate::layout::Layout;
 use crate::layout::card::{FontMetrics, RegisterSlot};
 use crate::layout::shapes::HeaderId;
-use crate::layout::state_tag::mark_of_actor;
+use crate::layout::state_tag::{has_timelines, mark_of_actor};
 use crate::layout::value_size::{CHIP_HEIGHT, CHIP_PADDING, bare_text_offset};
 use crate::number::{Percent, format_percent_as_em};
 use protocol::format::replace_none_with_dash;
@@ -44,7 +44,7 @@ pub(crate) fn has_crown(picture: &Picture, actor: Actor) -> bool {
 }
 
 /// Adds a crown and the cross of a crash to a badge, whose radius is 30. A picture that plays needs
-/// both even while they are hidden.
+/// both even while they are hidden. A tab says more than the cross, and takes its place.
 pub(crate) fn add_marks(mut badge: Group, picture: &Picture, actor: Actor) -> Group {
     let plays = picture.plays();
 
@@ -54,7 +54,8 @@ pub(crate) fn add_marks(mut badge: Group, picture: &Picture, actor: Actor) -> Gr
     }
 
     let is_dead = picture.is_dead(actor);
-    if is_dead || plays {
+    let has_tab = picture.may_fail(actor.role) && !has_timelines(picture);
+    if (is_dead || plays) && !has_tab {
         let cross = Group::new()
             .set("class", "crashed")
             .set("transform", CROSS_CENTRE.to_svg_translate())

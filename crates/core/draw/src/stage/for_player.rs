@@ -92,7 +92,7 @@ pub struct PlayerLayout {
     pub labels: Vec<Option<LabelSlot>>,
     /// The row below the picture, for a reason that has no room in a label or at its actor.
     pub note: Rect,
-    /// The verdict at the bracket of actors that disagree, if there is one and it has room.
+    /// The verdict on the band of actors that disagree, if there is one and it has room.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub verdict: Option<VerdictPart>,
@@ -123,7 +123,7 @@ pub struct ActorSlots {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub tally: Option<Point>,
-    /// The direction in which its brackets stand, unless it is in a circle.
+    /// The side on which its bands have their names, unless it is in a circle.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub side: Option<Point>,
@@ -248,13 +248,11 @@ fn describe_actor(picture: &Picture, layout: &Layout, actor: Actor) -> ActorSlot
     let centre = layout.actor_centre(actor);
     let has_tally = card.is_shape && state_tag::has_tally(picture, actor.role);
     let note_side = layout.shapes().note_side(actor.role);
-    let tag_width = state_tag::reserved_width_percent(picture, actor.role);
-    let tag = state_tag::tag_rect(card, tag_width, layout.font());
 
     ActorSlots {
         shape: layout.shape_rect(actor),
         area: layout.whole_rect(actor),
-        tally: has_tally.then(|| centre + tag.centre()),
+        tally: has_tally.then(|| centre + state_tag::tag_position(card)),
         side: note_side.map(|side| ORIGIN.moved(side, 1)),
         queue: None,
         reason: None,

@@ -33,10 +33,15 @@ pub(crate) fn min_legible_size(layout: &Layout, footer: i32) -> Size {
         let font_size = badge::initial_font_size(card, layout.font());
         smallest = smallest.min(badge::badge_scale_percent(card).of(font_size));
     }
-    let smallest = smallest.max(1);
+    let hundredths = (100 * smallest.max(1)).min(layout.font().label_font_hundredths());
+
+    // The zoom has only two decimals, which may cost half a percent.
+    let side = layout.size().width.min(layout.size().height + footer);
+    let zoom_percent = (100 * VIEW_BOX_SIDE + side / 2) / side;
+    let hundredths = hundredths.min(hundredths * zoom_percent * side / (100 * VIEW_BOX_SIDE));
 
     // Rounds up, so that the text is never smaller than the limit.
-    let scale_up = |size: i32| (size * LEGIBLE_FONT_PX + smallest - 1) / smallest;
+    let scale_up = |size: i32| (100 * size * LEGIBLE_FONT_PX + hundredths - 1) / hundredths.max(1);
     Size {
         width: scale_up(layout.size().width),
         height: scale_up(layout.size().height + footer),
@@ -162,12 +167,7 @@ fn card_css_rules(card: &ActorCard, font: FontMetrics) -> Vec<String> {
 fn tag_css_rule(card: &ActorCard, font: FontMetrics) -> String {
     let placement = css_to_place(state_tag::tag_position(card));
     let font_size = font.tag_font_size();
-    let anchor = if card.is_tag_left_aligned {
-        "start"
-    } else {
-        "middle"
-    };
-    format!(".tags{{{placement};font-size:{font_size}px;text-anchor:{anchor}}}")
+    format!(".tags{{{placement};font-size:{font_size}px}}")
 }
 
 fn border_rule(selector: &str, border: &CardBorder) -> String {

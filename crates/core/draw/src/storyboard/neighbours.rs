@@ -1,10 +1,11 @@
 //! Finds the consecutive slides whose pictures share a layout, so that their actors hold still.
 //!
 //! Runs of similar scenes are grouped greedily: a scene joins the group before it, unless the
-//! shared layout would be too small. Sizes are compared by *rank*, the index into the scales of a
-//! slide, so a higher rank is a smaller picture.
+//! shared layout would be too small. Sizes are compared by *rank*, the index into the main scales,
+//! so a higher rank is a smaller picture.
 
 use crate::layout::needs::have_same_formation;
+use crate::layout::scale::{HUGE, LARGE, MEDIUM, SMALL, Scale};
 use crate::layout::viewport::WIDE;
 use crate::storyboard::arrange::{Neighbours, arrange_picture};
 use scene::{Picture, Scene};
@@ -13,6 +14,8 @@ use std::sync::Arc;
 
 /// The most scenes that share a layout. Each is measured for every other.
 const GROUP_MAX: usize = 12;
+/// The sizes that readers can tell apart.
+const RANKED_SCALES: [Scale; 4] = [HUGE, LARGE, MEDIUM, SMALL];
 
 /// Scenes that follow each other, and can share a layout.
 struct SceneGroup {
@@ -124,7 +127,7 @@ fn split_into_groups(scenes: &[Scene], run: &[usize]) -> Vec<SceneGroup> {
 impl SceneGroup {
     /// Returns the group with one more scene, unless it is full or its pictures would be too small.
     fn join(&self, scenes: &[Scene], index: usize, own_rank: usize) -> Option<SceneGroup> {
-        let smallest = WIDE.scales.len() - 1;
+        let smallest = RANKED_SCALES.len() - 1;
         let least_rank = self.rank.max(own_rank);
         if self.members.len() == GROUP_MAX || least_rank > smallest {
             return None;
@@ -152,7 +155,7 @@ fn collect_neighbours(scenes: &[Scene], members: &[usize], rank: usize) -> Arc<N
             .iter()
             .map(|index| scenes[*index].picture.clone())
             .collect(),
-        font_size: WIDE.scales[rank].font.value_size,
+        font_size: RANKED_SCALES[rank].font.value_size,
     })
 }
 
@@ -160,6 +163,5 @@ fn collect_neighbours(scenes: &[Scene], members: &[usize], rank: usize) -> Arc<N
 fn rank_of(picture: &Picture, neighbours: Option<&Neighbours>) -> usize {
     let layout = arrange_picture(picture, neighbours, WIDE);
     let font_size = layout.font().value_size * WIDE.width / layout.size().width;
-    WIDE.scales
-        .partition_point(|scale| scale.font.value_size > font_size)
+    RANKED_SCALES.partition_point(|scale| scale.font.value_size > font_size)
 }

@@ -1,5 +1,5 @@
 //! Finds out from a protocol how its messages and their progress are shown: the queues of a
-//! game, and the sets that get a tally or a bracket.
+//! game, and the sets that get a tally or a band.
 
 use crate::ParsedScene;
 use crate::cast::RoleIndex;
@@ -22,7 +22,7 @@ const TALLY_BOXES_MAX: i32 = 5;
 pub struct Traffic {
     /// The names of the kinds of messages that readers may see.
     pub kinds: BTreeMap<MessageId, String>,
-    /// The names of the sets that get brackets.
+    /// The names of the sets that get bands.
     pub outline_names: Vec<String>,
     /// The sets whose progress is shown at their owners.
     pub tallies: Vec<Tally>,

@@ -223,7 +223,12 @@ impl Difference<'_> {
         // addition, and keeping both would say it twice.
         let [words, other_words] = [self.text, other.text].map(list_trimmed_words);
         let n_shared = words.iter().filter(|word| other_words.contains(word));
-        let n_words = words.len().max(other_words.len());
+        // If they begin alike, one may only go on for longer.
+        let n_words = if words.first() == other_words.first() {
+            words.len().min(other_words.len())
+        } else {
+            words.len().max(other_words.len())
+        };
         n_words == 1 || 2 * n_shared.count() > n_words
     }
 }

@@ -1,7 +1,7 @@
-//! Lays out one actor: a card that holds its shape, its values, and the tag that names its state.
+//! Lays out one actor: a card that holds its shape, its values, and the tab that names its state.
 //!
 //! The shape is in the middle of the card's height or width, and the padding is the same on
-//! opposite sides. A tag is rarely seen, so it takes whatever free place there is inside the card.
+//! opposite sides. The tab is on the upper edge, and rises as far as it must to clear the contents.
 //!
 //! Positions here are relative to the centre of the shape.
 
@@ -19,23 +19,25 @@ use crate::number::Percent;
 
 /// The space around the centre of a shape, in percent of its radius. It includes its ring.
 const SHAPE_EXTENT: Percent = Percent(114);
-/// The least distance from a ring or a tag to the border of its card.
+/// The least distance from a ring to the border of its card.
 const BORDER_GAP: i32 = 3;
+/// The least distance from a ring to the text beside it.
+const RING_TEXT_GAP: i32 = 7;
+/// The distance from a tab to what is below it.
+const TAB_GAP: i32 = 2;
 /// The height of a register's name, in percent of its font size.
 const NAME_HEIGHT: Percent = Percent(118);
 /// The least gap between a name and its value, in percent of the card's horizontal padding.
 const NAME_GAP: Percent = Percent(110);
-/// The padding beside values that stand below their shape, in the same unit.
-const STACK_PADDING: Percent = Percent(120);
-/// The most that a card widens so that its tag has room beside its shape, in percent.
-const WIDTH_FOR_TAG_MAX: Percent = Percent(115);
+/// The most that a list widens so that two rows of dots share a line, in percent.
+const WIDTH_FOR_PAIR_MAX: Percent = Percent(125);
 /// The least width of a card without values, in percent of its height.
 const BARE_WIDTH_MIN: Percent = Percent(94);
 
 /// How the parts of an actor are arranged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Form {
-    /// Only the shape. A tag is below the card, so that this can stay small.
+    /// Only the shape.
     Bare,
     /// The shape, and beside it a list of names and values.
     Wide,
@@ -47,12 +49,21 @@ pub(crate) enum Form {
     Stacked,
     /// The shape, and below it each name above its value.
     Upright,
+    /// The shape, and below it the only value. Its name is above the first actor.
+    Stack,
     /// The shape and the values in a row. Their names are above the first actor.
     TableRow,
-    /// A narrower table row: its tag is below the values, and the role's name above the headings.
+    /// A narrower table row: the role's name is above the headings.
     DenseRow,
     /// The shape and the values in a column. Their names are before the first actor.
     TableColumn,
+}
+
+impl Form {
+    /// Returns whether the names of the values take a line below that of the role.
+    pub fn has_second_heading_line(self) -> bool {
+        matches!(self, Form::DenseRow | Form::Stack)
+    }
 }
 
 /// The layout of one actor.
@@ -62,9 +73,20 @@ pub(crate) struct Figure {
     pub card: ActorCard,
     /// The heading of each value, if it is the first actor of a table.
     pub headings: Vec<Rect>,
+    /// How far its tab reaches above its card.
+    pub tab_rise: i32,
 }
 
 impl Figure {
+    /// Returns a figure without headings and tabs.
+    pub fn plain(card: ActorCard) -> Figure {
+        Figure {
+            card,
+            headings: Vec::new(),
+            tab_rise: 0,
+        }
+    }
+
     /// Returns its bounding box, with its speech bubble.
     pub fn bounds(&self) -> Rect {
         // The badge of a service is in a corner, so such a card is placed by its middle.
@@ -96,11 +118,12 @@ impl Figure {
         self.card.body_width += growth.width;
         self.card.width = self.card.width.max(self.card.body_width);
         self.card.height += growth.height;
-        if self.card.tag_offset.y > body.bottom() {
-            self.card.tag_offset.y += growth.height / 2;
-        } else if self.card.is_tag_left_aligned && self.card.tag_offset.y > 0 {
-            // Below the values, it shares the new room with the border.
-            self.card.tag_offset.y += growth.height / 3;
+        // The tab rises with the edge once that has passed its middle.
+        let to_edge = self.body().top() - body.top();
+        let lift = (self.card.tag_offset.y - self.body().top()).max(0);
+        if self.card.name.is_none() {
+            self.card.tag_offset.y -= lift;
+            self.tab_rise = (self.tab_rise + to_edge + lift).max(0);
         }
         for heading in &mut self.headings {
             if heading.y < body.top() {
@@ -136,13 +159,10 @@ pub(crate) fn lay_out(
             Form::Bare | Form::Wide | Form::Mirrored | Form::Compact => CardForm::Rows,
             Form::TableRow | Form::DenseRow => CardForm::Rows,
             Form::Stacked => CardForm::Stack,
-            Form::Upright | Form::TableColumn => CardForm::Tower,
+            Form::Upright | Form::Stack | Form::TableColumn => CardForm::Tower,
         };
         let font = card::FontMetrics::for_size(scale.font.value_size);
-        return Figure {
-            card: classic_card::lay_out_card(classic, form, font),
-            headings: Vec::new(),
-        };
+        return Figure::plain(classic_card::lay_out_card(classic, form, font));
     }
 
     if let Some(name) = contents.name {
@@ -159,17 +179,19 @@ pub(crate) fn lay_out(
         }
         Form::TableRow if contents.is_uniform => builder.table_row(name_width),
         _ if contents.values.is_empty() && !contents.has_card => builder.free_shape(),
-        Form::Bare => builder.card_above_tag(),
         _ if contents.values.is_empty() => builder.bare_card(),
         Form::TableColumn if contents.is_uniform => builder.table_column(),
         Form::DenseRow if contents.is_uniform => builder.dense_row(),
-        Form::Wide | Form::TableRow | Form::DenseRow => {
+        Form::Stack if contents.is_uniform => builder.stack(),
+        Form::Bare | Form::Wide | Form::TableRow | Form::DenseRow => {
             builder.beside_shape(builder.names_beside_values())
         }
         Form::Mirrored => builder.before_shape(builder.names_beside_values()),
         Form::Compact => builder.beside_shape(builder.names_above_values()),
         Form::Stacked => builder.below_shape(builder.names_beside_values()),
-        Form::Upright | Form::TableColumn => builder.below_shape(builder.names_above_values()),
+        Form::Upright | Form::Stack | Form::TableColumn => {
+            builder.below_shape(builder.names_above_values())
+        }
     };
     builder.finish(parts)
 }
@@ -188,21 +210,20 @@ struct ValueBlock {
 /// The parts of a figure, relative to the centre of its shape.
 struct Parts {
     border: Rect,
-    tag: TagPlace,
+    /// The middle of the tab, unless that is on the upper edge.
+    tag: Option<Point>,
     slots: Vec<RegisterSlot>,
     headings: Vec<Rect>,
 }
 
-/// Where the tag that names a state is anchored.
-#[derive(Clone, Copy)]
-enum TagPlace {
-    Centre(Point),
-    Start(Point),
-}
-
-impl TagPlace {
-    fn start_of(tag: Rect) -> TagPlace {
-        TagPlace::Start(point(tag.left(), tag.y))
+impl Parts {
+    fn new(border: Rect, slots: Vec<RegisterSlot>) -> Parts {
+        Parts {
+            border,
+            tag: None,
+            slots,
+            headings: Vec::new(),
+        }
     }
 }
 
@@ -243,30 +264,32 @@ impl Builder<'_> {
         state_tag::tag_size(self.contents.tag_width, self.scale.font)
     }
 
-    /// Returns the area of the widest tag, if its upper edge has its middle at `top`.
-    fn tag_below(self, top: Point) -> Rect {
-        let size = self.tag_size();
-        Rect::from_centre(point(top.x, top.y + size.height / 2), size)
+    /// Returns the distance from the centre of the shape to the texts beside it.
+    fn text_start(self) -> i32 {
+        self.inset().width.max(self.extent() + RING_TEXT_GAP)
     }
 
-    /// Returns where a tag begins below rows of values, clear of the frame that the last may get.
-    fn tag_top(self, rows_bottom: i32) -> i32 {
-        rows_bottom - self.row_spacing() / 2 + BORDER_GAP
+    /// Returns the middle of a tab on the upper edge of a card, whose contents begin at `top`.
+    fn place_tab(self, x: i32, edge: i32, top: i32) -> Point {
+        point(x, edge.min(top - TAB_GAP - self.tag_size().height / 2))
     }
 
-    fn tag_below_shape(self) -> Rect {
-        self.tag_below(point(0, self.extent()))
-    }
+    /// Returns the middle of the tab: above the values if these are beside the shape, where it
+    /// needs least height, and else above the shape.
+    fn place_tab_of(self, Parts { border, slots, .. }: &Parts) -> Point {
+        let (half_tab, extent) = (self.tag_size().width / 2, self.extent());
+        let leeway = (border.width / 2 - half_tab).max(0);
+        let x = border.x + border.x.signum() * leeway.min(extent);
 
-    /// Returns the area that a card needs around a tag, which is empty if there is none.
-    fn with_margin(self, tag: Rect) -> Rect {
-        if tag.width == 0 {
-            return Rect::from_point(ORIGIN);
+        // It may hide a part of the ring, but keeps clear of the shape.
+        let radius = card::SHAPE_RADIUS_PERCENT.of(self.scale.radius);
+        let mut top = -i32::from(x.abs() < radius + half_tab) * (radius + 1);
+        for slot in slots {
+            top = top.min(slot.value.y - self.scale.em(CHIP_HEIGHT) / 2);
+            let half_name = self.scale.font.label_font_size() / 2;
+            top = top.min(slot.name.map_or(0, |name| name.y - half_name));
         }
-        let mut area = tag.grown(BORDER_GAP.max(self.scale.padding_y / 2));
-        // The corners are round.
-        area.width += self.scale.padding_x / 2;
-        area
+        self.place_tab(x, border.top(), top)
     }
 
     fn name_size(self, widths: &ValueWidths) -> Size {
@@ -281,26 +304,54 @@ impl Builder<'_> {
         widths.old_value.of(self.scale.font.tag_font_size())
     }
 
-    /// Aligns names to the left, and values to the right.
+    /// Aligns names to the left, and values to the right. Two rows of dots share a line, if that
+    /// makes the list hardly any wider.
     fn names_beside_values(self) -> ValueBlock {
         let scale = self.scale;
-        let values = &self.contents.values;
+        let name_gap = NAME_GAP.of(scale.padding_x);
+        let width_of = |widths: &ValueWidths| {
+            // Dots have some space of their own.
+            let name = self.name_size(widths).width + name_gap / (1 + i32::from(widths.is_dots));
+            name + self.old_value_width(widths) + scale.em(widths.value)
+        };
+        let line_width = |line: &[ValueWidths]| {
+            line.iter()
+                .map(|it| width_of(it) + 2 * name_gap)
+                .sum::<i32>()
+                - 2 * name_gap
+        };
 
-        let mut width = 0;
-        for widths in values {
-            let name = self.name_size(widths).width + NAME_GAP.of(scale.padding_x);
-            width = width.max(name + self.old_value_width(widths) + scale.em(widths.value));
-        }
+        let values = &self.contents.values;
+        let widest = values.iter().map(width_of).max().unwrap_or(0);
+        let lines = values.chunk_by(|one, next| one.is_dots && next.is_dots);
+        let lines = Vec::from_iter(lines.flat_map(|dots| {
+            let fits = line_width(dots) <= WIDTH_FOR_PAIR_MAX.of(widest);
+            dots.chunks(if fits { dots.len() } else { 1 })
+        }));
+        let width = lines.iter().map(|line| line_width(line)).fold(0, i32::max);
 
         let mut slots = Vec::new();
         let mut height = 0;
-        for widths in values {
+        for line in lines {
             let y = height + scale.font.row_height / 2;
-            slots.push(RegisterSlot {
-                name: Some(point(0, y)),
-                value: point(width - scale.em(widths.value) / 2, y),
-                text_end: Some(scale.em(widths.value - CHIP_PADDING) / 2),
-            });
+            let mut left = 0;
+            for (index, widths) in line.iter().enumerate() {
+                let is_last = index + 1 == line.len();
+                if is_last && index > 0 {
+                    left = width - width_of(widths);
+                }
+                let right = if is_last {
+                    width
+                } else {
+                    left + width_of(widths)
+                };
+                slots.push(RegisterSlot {
+                    name: Some(point(left, y)),
+                    value: point(right - scale.em(widths.value) / 2, y),
+                    text_end: Some(scale.em(widths.value - CHIP_PADDING) / 2),
+                });
+                left = right + 2 * name_gap;
+            }
             height += scale.font.row_height;
         }
         ValueBlock {
@@ -337,122 +388,66 @@ impl Builder<'_> {
         }
     }
 
-    /// Returns the shape and its tag, without a card.
+    /// Returns the shape with its tag below it, without a card.
     fn free_shape(self) -> Parts {
         let shape = Rect::from_centre(ORIGIN, Size::square(2 * self.extent()));
-        let tag = self.tag_below_shape();
+        let size = self.tag_size();
+        let tag = Rect::from_centre(point(0, self.extent() + size.height / 2), size);
         Parts {
-            border: shape.union(tag),
-            tag: TagPlace::Centre(tag.centre()),
-            slots: Vec::new(),
-            headings: Vec::new(),
+            tag: Some(tag.centre()),
+            ..Parts::new(shape.union(tag), Vec::new())
         }
     }
 
-    /// Returns a card that is about square, with the shape in its middle.
+    /// Returns a square card with the shape in its middle.
     fn bare_card(self) -> Parts {
-        let for_tag = self.with_margin(self.tag_below_shape());
-        let half_height = self.inset().height.max(for_tag.bottom());
-        let half_width = for_tag.right().max(self.inset().height);
-        let width = (2 * half_width).max(bare_width(2 * half_height));
-        Parts {
-            border: Rect::from_centre(ORIGIN, Size::new(width, 2 * half_height)),
-            ..self.free_shape()
-        }
+        let size = Size::square(2 * self.inset().height);
+        Parts::new(Rect::from_centre(ORIGIN, size), Vec::new())
     }
 
-    fn card_above_tag(self) -> Parts {
-        let half = self.inset().height;
-        Parts {
-            border: Rect::from_centre(ORIGIN, Size::square(2 * half)),
-            tag: TagPlace::Centre(self.tag_below(point(0, half + BORDER_GAP)).centre()),
-            ..self.free_shape()
-        }
-    }
-
-    /// Puts the texts to the right of the shape. The tag is below the shape, unless the card is
-    /// smaller with the tag below the texts.
+    /// Puts the texts to the right of the shape.
     fn beside_shape(self, texts: ValueBlock) -> Parts {
         let inset = self.inset();
         let half_texts = texts.size.height / 2;
-        let tag_top = self.tag_top(half_texts);
-        let tags = [
-            self.tag_below_shape(),
-            self.tag_below(point(inset.width + self.tag_size().width / 2, tag_top)),
-        ];
-
-        let choices = tags.map(|tag| {
-            let for_tag = self.with_margin(tag);
-            let left = inset.width.max(-for_tag.left());
-            let right = (left + texts.size.width + self.scale.padding_x).max(for_tag.right());
-            let for_texts = half_texts + self.rows_padding();
-            let bottom = inset.height.max(for_texts).max(for_tag.bottom());
-            let border = Rect::from_corners(point(-left, -bottom), point(right, bottom));
-            (border, tag)
-        });
-        let (border, tag) = choices
-            .into_iter()
-            .min_by_key(|(border, _)| border.width * border.height)
-            .expect("there are two");
-        Parts {
-            border,
-            tag: if tag.x == 0 {
-                TagPlace::Centre(tag.centre())
-            } else {
-                TagPlace::start_of(tag)
-            },
-            slots: shift_slots(texts.slots, point(-border.left(), -half_texts)),
-            headings: Vec::new(),
-        }
+        let right = self.text_start() + texts.size.width + self.scale.padding_x;
+        let bottom = inset.height.max(half_texts + self.rows_padding());
+        Parts::new(
+            Rect::from_corners(point(-inset.width, -bottom), point(right, bottom)),
+            shift_slots(texts.slots, point(self.text_start(), -half_texts)),
+        )
     }
 
     /// Puts the texts to the left of the shape.
     fn before_shape(self, texts: ValueBlock) -> Parts {
-        let width = texts.size.width;
+        let shift = point(-2 * self.text_start() - texts.size.width, 0);
         let mut parts = self.beside_shape(texts);
-        let shift = point(2 * parts.border.left() - width, 0);
         parts.slots = shift_slots(parts.slots, shift);
-        if let TagPlace::Start(start) = &mut parts.tag {
-            *start += shift;
-        }
         parts.border.x = -parts.border.x;
         parts
     }
 
-    /// Centres the texts below the shape. The tag is beside the shape, if the card is wide enough.
-    /// Otherwise it comes last, because “faulty” above “certificate” would be read as one phrase.
+    /// Centres the texts below the shape.
     fn below_shape(self, texts: ValueBlock) -> Parts {
         let inset = self.inset();
-        let padding = STACK_PADDING.of(self.scale.padding_x);
-        let half_width = inset.width.max(texts.size.width / 2 + padding);
+        let half_width = inset.width.max(texts.size.width / 2 + self.scale.padding_x);
         let texts_top = self.extent() + self.scale.padding_y / 3;
-        let texts_bottom = texts_top + texts.size.height;
-
-        let size = self.tag_size();
-        let left = self.extent() + self.scale.padding_x / 2;
-        let mut tag = Rect::from_centre(point(left + size.width / 2, 0), size);
-        if self.with_margin(tag).right() > WIDTH_FOR_TAG_MAX.of(half_width) {
-            tag = self.tag_below(point(0, self.tag_top(texts_bottom)));
-        }
-
-        let for_tag = self.with_margin(tag);
-        let half_width = half_width.max(for_tag.right());
-        let bottom = (texts_bottom + self.rows_padding()).max(for_tag.bottom());
-        Parts {
-            border: Rect::from_corners(
-                point(-half_width, -inset.height),
-                point(half_width, bottom),
-            ),
-            tag: TagPlace::Centre(tag.centre()),
-            slots: shift_slots(texts.slots, point(-texts.size.width / 2, texts_top)),
-            headings: Vec::new(),
-        }
+        let bottom = texts_top + texts.size.height + self.rows_padding();
+        Parts::new(
+            Rect::from_corners(point(-half_width, -inset.height), point(half_width, bottom)),
+            shift_slots(texts.slots, point(-texts.size.width / 2, texts_top)),
+        )
     }
 
     /// Turns the parts into a card, whose positions are relative to its own centre.
-    fn finish(self, parts: Parts) -> Figure {
+    fn finish(self, mut parts: Parts) -> Figure {
+        // The tabs of cards side by side must not meet.
+        let tab = self.tag_size();
+        let missing = (tab.width + TAB_GAP - self.scale.card_gap - parts.border.width).max(0);
+        parts.border.width += missing + missing % 2;
+
+        let tag_offset = parts.tag.unwrap_or_else(|| self.place_tab_of(&parts));
+        let tab_rise = measure_rise(tab, tag_offset.y, parts.border.top());
         let badge = -parts.border.centre();
-        let (TagPlace::Centre(tag_offset) | TagPlace::Start(tag_offset)) = parts.tag;
         let card = ActorCard {
             width: parts.border.width,
             body_width: parts.border.width,
@@ -464,22 +459,45 @@ impl Builder<'_> {
             name: None,
             slots: shift_slots(parts.slots, badge),
             tag_offset,
-            is_tag_left_aligned: matches!(parts.tag, TagPlace::Start(_)),
             is_shape: true,
         };
         let card = card::add_bubble_above(card, self.contents.bubble_width, self.scale.font);
 
-        // Headings make way for a speech bubble.
+        // Headings make way for a speech bubble and for the tab.
         let mut headings = parts.headings;
         for heading in &mut headings {
             if heading.y < parts.border.top() {
-                heading.y -= card.bubble_height;
+                heading.y -= card.bubble_height.max(heading_lift(tab_rise, self.scale));
             } else {
                 heading.x -= (card.width - card.body_width) / 2;
             }
         }
-        Figure { card, headings }
+        Figure {
+            card,
+            headings,
+            tab_rise,
+        }
     }
+}
+
+/// Returns how far a tab whose middle is at `y` reaches above an edge.
+fn measure_rise(tab: Size, y: i32, edge: i32) -> i32 {
+    i32::from(tab.height > 0) * (edge - y + tab.height / 2).max(0)
+}
+
+/// Returns the extra gap between the name of a role and its first card. Some letters reach down, and
+/// would touch a tab.
+pub(crate) fn name_gap(tab_rise: i32, scale: Scale) -> i32 {
+    let lift = heading_lift(tab_rise, scale);
+    scale
+        .name_gap()
+        .max(lift + i32::from(lift > 0) * 2 * TAB_GAP)
+}
+
+/// Returns how far a heading moves up for a tab. Its line has some space of its own.
+pub(crate) fn heading_lift(tab_rise: i32, scale: Scale) -> i32 {
+    let space = (scale.font.heading_height() - scale.font.label_font_size()) / 2;
+    i32::from(tab_rise > 0) * (tab_rise + 2 * TAB_GAP - space).max(0)
 }
 
 fn shift_slots(slots: Vec<RegisterSlot>, by: Point) -> Vec<RegisterSlot> {

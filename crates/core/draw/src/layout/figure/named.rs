@@ -1,9 +1,9 @@
-//! Lays out the card of a service: its name, and below that its values and its tag.
+//! Lays out the card of a service: its name, and below that its values.
 
 use crate::geometry::{Rect, RelativeSize, Size, point};
 use crate::layout::card::{self, ActorCard};
 use crate::layout::contents::RoleContents;
-use crate::layout::figure::{Builder, Figure, Form, ValueBlock, shift_slots};
+use crate::layout::figure::{Builder, Figure, Form, ValueBlock, measure_rise, shift_slots};
 use crate::layout::scale::Scale;
 use crate::number::Percent;
 
@@ -18,7 +18,7 @@ const MARKS_RADIUS: Percent = Percent(115);
 /// How far the centre of that badge is from the upper right corner, in both directions.
 const MARKS_INSET: Percent = Percent(95);
 /// The padding at each side.
-const PADDING: RelativeSize = RelativeSize::new(Percent(55), Percent(40));
+const PADDING: RelativeSize = RelativeSize::new(Percent(55), Percent(48));
 /// The extra gap between the name of a value and the value, for the frame of a callout.
 const VALUE_GAP: Percent = Percent(20);
 /// The least width of the contents, so that a short name has room for its wires.
@@ -44,13 +44,11 @@ pub(super) fn lay_out(
     let header = Size::new(icon.width + name.width, icon.height.max(name.height));
     let texts = lay_out_values(builder, form, header.width);
 
-    // The line of the tag is mostly empty, so it takes the place of half the padding.
-    let inner_width = header.width.max(texts.size.width).max(tag.width);
-    let width = inner_width.max(scale.em(WIDTH_MIN)) + 2 * padding.width;
-    let below = padding.height.max(tag.height + padding.height / 2 + 1);
-    let above = below.midpoint(padding.height);
-    let height = above + header.height + texts.size.height + below;
-    let header_y = above + (header.height - height) / 2;
+    let inner_width = header.width.max(texts.size.width).max(scale.em(WIDTH_MIN));
+    let width = (inner_width + 2 * padding.width).max(tag.width);
+    let height = header.height + texts.size.height + 2 * padding.height;
+    let header_y = padding.height + (header.height - height) / 2;
+    let tab = builder.place_tab(0, -height / 2, header_y - header.height / 2);
     let texts_top = header_y + header.height / 2;
 
     let (radius, badge) = if contents.has_shape {
@@ -71,8 +69,7 @@ pub(super) fn lay_out(
         badge,
         radius,
         name: Some(Rect::from_centre(point(icon.width / 2, header_y), name)),
-        tag_offset: point(0, texts_top + texts.size.height + tag.height / 2) - badge,
-        is_tag_left_aligned: false,
+        tag_offset: tab - badge,
         slots: shift_slots(texts.slots, point(-texts.size.width / 2, texts_top)),
         has_border: true,
         is_shape: true,
@@ -80,6 +77,7 @@ pub(super) fn lay_out(
     Figure {
         card: card::add_bubble_above(card, contents.bubble_width, scale.font),
         headings: Vec::new(),
+        tab_rise: measure_rise(tag, tab.y, -height / 2),
     }
 }
 
@@ -93,6 +91,11 @@ fn lay_out_values(builder: Builder<'_>, form: Form, header_width: i32) -> ValueB
     rows.size.width += growth;
     for slot in &mut rows.slots {
         slot.value.x += growth;
+    }
+    // A name that follows another value in its line moves with that.
+    let names = rows.slots.iter_mut().filter_map(|slot| slot.name.as_mut());
+    for name in names.filter(|name| name.x > 0) {
+        name.x += growth;
     }
     rows
 }

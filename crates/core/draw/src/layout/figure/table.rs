@@ -1,12 +1,10 @@
 //! Lays out the actors of a table, whose values have their names only once, as headings.
 
-use crate::geometry::{ORIGIN, Rect, point};
+use crate::geometry::{Rect, Size, point};
 use crate::layout::card::RegisterSlot;
-use crate::layout::contents::RoleContents;
-use crate::layout::figure::{BORDER_GAP, Builder, Parts, TagPlace, shift_slots};
+use crate::layout::figure::{BORDER_GAP, Builder, Parts, ValueBlock, shift_slots};
 use crate::layout::scale::Scale;
-use crate::layout::value_size::CHIP_HEIGHT;
-use crate::number::Percent;
+use crate::number::{Percent, count_to_i32};
 
 /// The radius of shapes in a row, in percent of the usual one. The text matters more there.
 const ROW_RADIUS: Percent = Percent(76);
@@ -26,14 +24,12 @@ struct RowStart {
     value_left: i32,
     heading_left: i32,
     heading_gap: i32,
-    /// The extra gap below the headings. Those of a grid are level with its own.
-    heading_rise: i32,
     /// Whether values have room before them for those that they have replaced.
     has_old_values: bool,
 }
 
 impl Builder<'_> {
-    /// Puts the shape, its tag and its values in a row, with a heading above each value.
+    /// Puts the shape and its values in a row, with a heading above each value.
     pub(super) fn table_row(self, name_width: i32) -> Parts {
         let scale = self.scale;
         let half_height = self.extent() + BORDER_GAP.max(scale.padding_y / 3);
@@ -41,65 +37,55 @@ impl Builder<'_> {
 
         let shape = Rect::from_corners(
             point(-half_width, -half_height),
-            point(half_width + self.tag_room(), half_height),
+            point(self.text_start() + self.tag_room(), half_height),
         );
         let start = RowStart {
             value_left: shape.right(),
             heading_left: shape.left() + name_width + scale.em(HEADING_GAP),
             heading_gap: scale.em(HEADING_GAP),
-            heading_rise: 0,
             has_old_values: true,
         };
+        // The row of a grid has an empty place for its tab, which then hardly needs to rise.
+        let tab = self.tag_size();
+        let in_row = point(
+            self.text_start() + tab.width / 2,
+            tab.height / 3 - half_height,
+        );
         Parts {
-            tag: TagPlace::Start(point(half_width, 0)),
+            tag: self.contents.is_continued.then_some(in_row),
             ..self.add_columns(shape, start)
         }
     }
 
-    /// Returns the width that the tag takes in a row, with the gap after it.
+    /// Returns the width that the tab takes in the row of a grid, with the gap after it.
     fn tag_room(self) -> i32 {
-        match self.tag_size().width {
-            0 => 0,
-            width => width + self.scale.padding_x,
-        }
+        let width = self.tag_size().width;
+        i32::from(self.contents.is_continued && width > 0) * (width + self.scale.padding_x / 2)
     }
 
-    /// Returns a narrower row, with the tag below the first values, and without room for old
-    /// values.
+    /// Returns a narrower row, without room for old values.
     pub(super) fn dense_row(self) -> Parts {
         let scale = self.scale;
         let inset = self.inset();
-        let value_left = self.extent() + BORDER_GAP + scale.padding_x / 4;
-        let tag_top = scale.em(CHIP_HEIGHT) / 2;
-        let tag = self.tag_below(point(
-            value_left + BORDER_GAP + self.tag_size().width / 2,
-            tag_top,
-        ));
-
-        let for_tag = self.with_margin(tag);
-        let half_height = inset.height.max(for_tag.bottom());
+        let half_height = self.extent() + BORDER_GAP;
         let shape = Rect::from_corners(
             point(-inset.width, -half_height),
-            point(inset.width.max(for_tag.right()), half_height),
+            point(inset.width, half_height),
         );
         let start = RowStart {
-            value_left,
+            value_left: self.extent() + BORDER_GAP + scale.padding_x / 4,
             heading_left: shape.left(),
             heading_gap: scale.em(DENSE_HEADING_GAP),
-            heading_rise: scale.name_gap() / 2,
             has_old_values: false,
         };
-        Parts {
-            tag: TagPlace::start_of(tag),
-            ..self.add_columns(shape, start)
-        }
+        self.add_columns(shape, start)
     }
 
     /// Extends a row by its values. Each stands below the middle of its heading, as far left as
     /// both the previous value and the previous heading allow.
     fn add_columns(self, mut border: Rect, mut next: RowStart) -> Parts {
         let scale = self.scale;
-        let heading_y = border.top() - scale.font.heading_height() / 2 - next.heading_rise;
+        let heading_y = border.top() - scale.font.heading_height() / 2;
         let (mut slots, mut headings) = (Vec::new(), Vec::new());
         for widths in &self.contents.values {
             let (name, half_value) = (self.name_size(widths), scale.em(widths.value) / 2);
@@ -123,10 +109,8 @@ impl Builder<'_> {
             );
         }
         Parts {
-            border,
-            tag: TagPlace::Centre(ORIGIN),
-            slots,
             headings,
+            ..Parts::new(border, slots)
         }
     }
 
@@ -135,46 +119,48 @@ impl Builder<'_> {
     pub(super) fn single_value_row(self) -> Parts {
         let row = self.table_row(0);
         let texts = self.names_beside_values();
-        let left = self.inset().width + self.tag_room();
+        let left = self.text_start();
         let right = left + texts.size.width + self.scale.padding_x;
-        Parts {
-            border: Rect::from_corners(
+        Parts::new(
+            Rect::from_corners(
                 point(row.border.left(), row.border.top()),
                 point(right, row.border.bottom()),
             ),
-            tag: row.tag,
-            slots: shift_slots(texts.slots, point(left, -texts.size.height / 2)),
-            headings: Vec::new(),
+            shift_slots(texts.slots, point(left, -texts.size.height / 2)),
+        )
+    }
+
+    /// Centres the values one below the other, without their names.
+    fn values_without_names(self) -> ValueBlock {
+        let values = &self.contents.values;
+        let widest = values.iter().map(|widths| widths.value).max();
+        let width = self.scale.em(widest.unwrap_or_default());
+        let row_height = self.scale.font.row_height;
+        let slots = (0..count_to_i32(values.len())).map(|index| RegisterSlot {
+            name: None,
+            value: point(width / 2, index * row_height + row_height / 2),
+            text_end: None,
+        });
+        ValueBlock {
+            size: Size::new(width, count_to_i32(values.len()) * row_height),
+            slots: slots.collect(),
         }
     }
 
-    /// Puts the values below the shape, with a heading to the left of each. Such cards have no free
-    /// place, so the tag of a fault stands above them.
+    /// Puts the only value below the shape, with a heading above the card.
+    pub(super) fn stack(self) -> Parts {
+        let mut parts = self.below_shape(self.values_without_names());
+        let centre = point(0, parts.border.top() - self.scale.font.heading_height() / 2);
+        let names = self.contents.values.iter().map(|it| self.name_size(it));
+        parts.headings = names.map(|name| Rect::from_centre(centre, name)).collect();
+        parts
+    }
+
+    /// Puts the values below the shape, with a heading to the left of each.
     pub(super) fn table_column(self) -> Parts {
         let scale = self.scale;
         let values = &self.contents.values;
-        let mut texts = self.names_beside_values();
-        let widest = values.iter().map(|widths| widths.value).max();
-        texts.size.width = scale.em(widest.unwrap_or_default());
-        for slot in &mut texts.slots {
-            slot.name = None;
-            slot.text_end = None;
-            slot.value.x = texts.size.width / 2;
-        }
-
-        let mut parts = if self.contents.has_only_fault_tags {
-            let contents = &RoleContents {
-                tag_width: Percent::ZERO,
-                ..self.contents.clone()
-            };
-            let mut parts = Builder { contents, scale }.below_shape(texts);
-            let y = parts.border.top() - self.tag_size().height / 2 - BORDER_GAP / 2;
-            parts.tag = TagPlace::Centre(point(0, y));
-            parts
-        } else {
-            self.below_shape(texts)
-        };
-
+        let mut parts = self.below_shape(self.values_without_names());
         for (slot, widths) in parts.slots.iter().zip(values) {
             let name = self.name_size(widths);
             let x = parts.border.left() - scale.card_gap - name.width / 2;

@@ -1,5 +1,6 @@
 //! Spreads the actors of each column of a system across the picture.
 
+use crate::layout::note;
 use crate::layout::system::planner::{ARROW_LENGTH_MIN, Planner, Spacing};
 use crate::layout::system::route::ARC_DEPTH;
 use crate::number::{Percent, count_to_i32};
@@ -292,7 +293,8 @@ impl Planner<'_> {
             return 0;
         };
         if !self.are_joined(one, next) {
-            return self.scale.card_gap;
+            let for_tab = i32::from(!self.needs.is_tall) * (self.tab_rise(next.role) + note::GAP);
+            return self.scale.card_gap.max(for_tab);
         }
         if self.spacing == Spacing::Tight {
             return self.scale.em(if self.needs.is_tall {

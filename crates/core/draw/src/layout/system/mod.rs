@@ -8,7 +8,7 @@ mod column;
 pub(super) mod planner;
 pub(super) mod route;
 
-use crate::geometry::{Rect, Side, Size};
+use crate::geometry::{Rect, Side, Size, point};
 use crate::layout::figure::Form;
 use crate::layout::index::PerLane;
 use crate::layout::needs::{Needs, list_pairs};
@@ -39,6 +39,15 @@ pub(super) fn place(
     frame: Rect,
     least: Spacing,
 ) -> Option<Plan> {
+    // The tabs of the topmost cards must stay in the picture.
+    let rises = needs
+        .lanes
+        .iter()
+        .map(|it| it.tab_rise(Form::Stacked, scale));
+    let for_tabs = (rises.max().unwrap_or(0) - RING_ROOM).max(0) / 2 * 2;
+    let mut inner = frame.grown(-RING_ROOM).shifted(point(0, for_tabs / 2));
+    inner.height -= for_tabs;
+
     let mut planner = Planner {
         needs,
         wires: needs
@@ -56,7 +65,7 @@ pub(super) fn place(
             )
             .collect(),
         scale,
-        frame: frame.grown(-RING_ROOM),
+        frame: inner,
         form: Form::Stacked,
         n_lines: 1,
         spacing: Spacing::Comfortable,
@@ -75,12 +84,12 @@ pub(super) fn place(
     let n_attempts = if is_large { 1 } else { attempts.len() };
     attempts.into_iter().take(n_attempts).find_map(|attempt| {
         (planner.form, planner.n_lines, planner.spacing) = attempt;
-        planner.plan(columns)
+        planner.plan(columns, frame.size())
     })
 }
 
 impl Planner<'_> {
-    fn plan(&self, roles: &[Vec<RoleIndex>]) -> Option<Plan> {
+    fn plan(&self, roles: &[Vec<RoleIndex>], mut size: Size) -> Option<Plan> {
         let mut columns = self.build_columns(roles)?;
         let depth: i32 = columns.iter().map(|column| column.depth).sum();
         let room = self.along(self.frame.size());
@@ -94,7 +103,6 @@ impl Planner<'_> {
             self.zigzag(&mut columns);
         }
 
-        let mut size = self.frame.grown(RING_ROOM).size();
         size.height += (length - room).max(0);
         Some(Plan {
             scale: self.scale,

@@ -38,6 +38,11 @@ impl Planner<'_> {
         self.needs.lanes[self.needs.lane_of(role)].cell(self.form, self.scale)
     }
 
+    /// Returns how far a tab may reach above the cards of a role.
+    pub fn tab_rise(&self, role: RoleIndex) -> i32 {
+        self.needs.lanes[self.needs.lane_of(role)].tab_rise(self.form, self.scale)
+    }
+
     pub fn label_size(&self, one: RoleIndex, other: RoleIndex) -> Size {
         let link = LanePair::new(self.needs.lane_of(one), self.needs.lane_of(other));
         self.needs.label_size(link, self.scale.font, self.n_lines)

@@ -44,10 +44,10 @@ const CAPTION_HEIGHT_MAX: i32 = 230;
 const CAPTION_MARGINS: i32 = 14;
 
 /// The height that the picture, the band and the caption share.
-const SHARED_HEIGHT: i32 = 555;
+const SHARED_HEIGHT: i32 = 551;
 /// The width of the picture, and the same in a browser on a laptop that is scaled to 720 pixels.
-const PICTURE_WIDTH: i32 = 1118;
-const LAPTOP_PICTURE_WIDTH: i32 = 1350;
+const PICTURE_WIDTH: i32 = 1111;
+const LAPTOP_PICTURE_WIDTH: i32 = 1330;
 /// No picture is laid out lower than this. If it has less room, it is scaled down.
 const PICTURE_HEIGHT_MIN: i32 = 230;
 

@@ -26,7 +26,7 @@ pub struct OwnMoment<'a> {
 pub fn build_own_frame(picture: &Picture, play: &Play, moment: OwnMoment<'_>) -> KeyFrame {
     let snapshot = picture.snapshot(play, moment.world, 0);
     let mut overlay = OverlayFinder::new(picture, play).find(&snapshot, moment.world, 0);
-    // A bracket at one member says no more than the count at its owner.
+    // A band behind one member says no more than the count at its owner.
     let owner = moment.outlined.map(|id| play.roster().actor(id));
     overlay
         .outlines

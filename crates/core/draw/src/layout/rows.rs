@@ -1,15 +1,15 @@
 //! Places the roles one below the other: on a phone, and where a single role has a row to itself.
 //!
 //! Each role takes the first formation that is narrow enough. If that is a table for one of them,
-//! all share its columns. The bands are then stacked with the least gaps that they need, and the
+//! all share its columns. The lanes are then stacked with the least gaps that they need, and the
 //! spare height goes to the diagram and to these gaps.
 
 use crate::geometry::{Rect, Size, point};
 use crate::layout::circle;
-use crate::layout::figure::Form;
+use crate::layout::figure::{Form, heading_lift, name_gap};
 use crate::layout::index::{GapIndex, LaneIndex, PerLane};
 use crate::layout::needs::Needs;
-use crate::layout::note::{self, bracket_depth};
+use crate::layout::note;
 use crate::layout::plan::{self, Block, Formation, Plan};
 use crate::layout::scale::{SMALL, Scale};
 use crate::number::{Percent, count_to_i32};
@@ -34,13 +34,13 @@ const CIRCLE_MARGIN: Percent = Percent(120);
 /// The height for the reason of a refusal, which is a second line of its label.
 const REASON_ROOM: Percent = Percent(140);
 
-/// The share of the spare height for a gap with wires or brackets.
+/// The share of the spare height for a gap with wires or bands.
 const USED_GAP_WEIGHT: i32 = 3;
 /// The share for any other gap.
 const EMPTY_GAP_WEIGHT: i32 = 1;
 /// The percentage of its share that a gap gets if it is next to a hidden role.
 const HIDDEN_GAP_SHARE: Percent = Percent(25);
-/// The preferred gap between two peers with a straight wire, in percent of the band's width.
+/// The preferred gap between two peers with a straight wire, in percent of the lane's width.
 const PAIR_GAP: Percent = Percent(40);
 /// The percentage of a label's width that the arcs beside a column make room for.
 const ARC_LABEL_SHARE: Percent = Percent(75);
@@ -55,7 +55,7 @@ pub(super) fn place(needs: &Needs<'_>, scale: Scale, frame: Rect) -> Option<Plan
     }
 
     let for_diagram = diagram.map_or(0, |diagram| scale.em(DIAGRAM_GAP) + diagram.min.height);
-    let bands = Bands {
+    let rows = Rows {
         needs,
         scale,
         room: Size {
@@ -66,15 +66,15 @@ pub(super) fn place(needs: &Needs<'_>, scale: Scale, frame: Rect) -> Option<Plan
     let mut blocks: PerLane<Block> = needs
         .lanes
         .indices()
-        .map(|index| bands.build(index))
+        .map(|index| rows.build(index))
         .collect::<Option<_>>()?;
     if needs.is_tall && blocks.iter().any(|block| block.form == Form::TableColumn) {
-        blocks = bands.build_table().unwrap_or(blocks);
+        blocks = rows.build_table().unwrap_or(blocks);
     }
 
     let mut gaps: Vec<i32> = blocks
         .gaps()
-        .map(|index| bands.measure_gap(index, &blocks))
+        .map(|index| rows.measure_gap(index, &blocks))
         .collect();
     let cards_height: i32 = blocks.iter().map(|block| block.bounds().height).sum();
     let height_min = cards_height + gaps.iter().sum::<i32>() + for_diagram;
@@ -84,9 +84,9 @@ pub(super) fn place(needs: &Needs<'_>, scale: Scale, frame: Rect) -> Option<Plan
     let diagram_growth = diagram.map_or(0, |diagram| {
         (spare / 2).min(diagram.max.height - diagram.min.height)
     });
-    bands.widen_gaps(&mut gaps, &blocks, spare - diagram_growth);
+    rows.widen_gaps(&mut gaps, &blocks, spare - diagram_growth);
 
-    // The notes below the last band are not always there, so the cards move to the middle.
+    // The notes below the last lane are not always there, so the cards move to the middle.
     if diagram.is_none() && !needs.is_tall {
         let left_over = frame.height - cards_height - gaps.iter().sum::<i32>();
         gaps[0] += (gaps[gaps.len() - 1] - gaps[0]).min(left_over).max(0);
@@ -101,7 +101,7 @@ pub(super) fn place(needs: &Needs<'_>, scale: Scale, frame: Rect) -> Option<Plan
     size.height = size.height.max(content_height);
 
     let picture_area = Rect::from_centre(frame.centre(), size);
-    bands.stack(&mut blocks, &gaps, picture_area, content_height);
+    rows.stack(&mut blocks, &gaps, picture_area, content_height);
     let diagram_area = diagram.map(|diagram| {
         let height = diagram.min.height + diagram_growth;
         Rect {
@@ -121,18 +121,18 @@ pub(super) fn place(needs: &Needs<'_>, scale: Scale, frame: Rect) -> Option<Plan
     })
 }
 
-/// Builds and measures the bands of a picture at one scale.
-struct Bands<'a> {
+/// Builds and measures the lanes of a picture at one scale.
+struct Rows<'a> {
     needs: &'a Needs<'a>,
     scale: Scale,
     /// What the diagram leaves.
     room: Size,
 }
 
-impl Bands<'_> {
+impl Rows<'_> {
     /// Returns the first formation of a lane that is narrow enough.
     fn build(&self, index: LaneIndex) -> Option<Block> {
-        let Bands {
+        let Rows {
             needs,
             scale,
             mut room,
@@ -180,7 +180,7 @@ impl Bands<'_> {
 
     /// Puts all lanes to the right of one column with their names and headings, if they fit there.
     fn build_table(&self) -> Option<PerLane<Block>> {
-        let Bands { needs, scale, .. } = *self;
+        let Rows { needs, scale, .. } = *self;
         let indents = needs.visible_lanes().into_iter().map(|index| {
             let lane = &needs.lanes[index];
             let for_name = lane.name_size(scale.font).width + scale.card_gap;
@@ -219,7 +219,7 @@ impl Bands<'_> {
 
     /// Puts the actors of a lane side by side, if they fit to the right of `indent`.
     fn build_row(&self, index: LaneIndex, form: Form, indent: i32) -> Option<Block> {
-        let Bands { needs, scale, room } = *self;
+        let Rows { needs, scale, room } = *self;
         let lane = &needs.lanes[index];
         if form == Form::TableColumn && lane.n_actors < TABLE_COLUMNS_MIN {
             return None;
@@ -242,7 +242,7 @@ impl Bands<'_> {
             return None;
         }
 
-        // Wires that skip a band pass it on the right, if the cards can make room for them.
+        // Wires that skip a lane pass it on the right, if the cards can make room for them.
         let spare = width - lane.n_actors * (cell.width + gap) + gap;
         let has_trunk = lane.n_actors > 1 && !needs.list_trunks().is_empty();
         let trunk_room = i32::from(has_trunk) * spare.min(scale.em(TRUNK_ROOM));
@@ -279,7 +279,7 @@ impl Bands<'_> {
 
     /// Puts the actors of a lane one below the other, if they fit with their wires beside them.
     fn build_column(&self, index: LaneIndex, form: Form) -> Option<Block> {
-        let Bands { needs, scale, room } = *self;
+        let Rows { needs, scale, room } = *self;
         let lane = &needs.lanes[index];
         if form == Form::TableRow && lane.n_actors == 1 {
             return None;
@@ -298,26 +298,26 @@ impl Bands<'_> {
             return None;
         }
 
-        let pitch = cell.height + 2 * scale.card_gap;
+        let pitch = cell.height + lane.gap_with_tab(form, scale, 2 * scale.card_gap);
         let mut block = Block::line(Formation::Column, form, cell, lane.n_actors, pitch);
         block.arc_room = (2 * side_room).min(room.width - cell.width);
         block.shift(point(block.arc_room / 2, 0));
         Some(block)
     }
 
-    /// Returns the space before a band. One more gap follows the last band.
+    /// Returns the space before a lane. One more gap follows the last lane.
     fn measure_gap(&self, index: GapIndex, blocks: &PerLane<Block>) -> i32 {
-        let Bands { needs, scale, .. } = *self;
+        let Rows { needs, scale, .. } = *self;
         let font = scale.font;
         let below = index.lane_after();
-        let for_band_below = if needs.is_visible(below) {
+        let for_lane_below = if needs.is_visible(below) {
             self.room_above(below, &blocks[below])
         } else {
             scale.card_gap
         };
 
         // Even where no wire crosses a gap, a detour may have to run along it.
-        let mut gap = for_band_below.max(i32::from(needs.is_inner_gap(index)) * scale.card_gap);
+        let mut gap = for_lane_below.max(i32::from(needs.is_inner_gap(index)) * scale.card_gap);
         if needs.has_wires_across(index) {
             let label = needs.gap_label_size(index, font, 1);
             let for_reason = if needs.has_refusals() && needs.busiest_gap(font) == Some(index) {
@@ -333,20 +333,21 @@ impl Bands<'_> {
             && !needs.is_circle()
         {
             let above = &needs.lanes[above];
-            // On a phone, notes move below the picture if they have to, but a bracket cannot.
-            gap = if needs.is_tall {
-                let gap = gap.max(bracket_depth(above.n_brackets, font) + gap / 2);
-                gap.max(bracket_depth(above.n_brackets.min(1), font) + for_band_below)
-            } else {
+            // On a phone, notes move below the picture if they have to, but a band cannot. Tabs are
+            // rare, and share the gap with its name.
+            gap = if !needs.is_tall {
                 gap.max(above.notes_size(font, font.message_font_size(), 1).height)
+            } else if above.has_bands {
+                let strip = note::measure("", font.tag_font_size(), 1).height + note::GAP;
+                let below = if needs.has_wires_across(index) {
+                    gap / 2
+                } else {
+                    i32::from(needs.is_visible(below)) * (note::GAP + scale.name_gap())
+                };
+                gap.max(strip + below)
+            } else {
+                gap
             };
-        }
-
-        // The tags of a table are rare, and share the gap with whatever else is there.
-        if needs.is_visible(below)
-            && needs.lanes[below].upper_tag_height(blocks[below].form, font) > 0
-        {
-            gap = gap.max(font.heading_height() + scale.card_gap);
         }
 
         if needs.is_circle() {
@@ -364,23 +365,32 @@ impl Bands<'_> {
         }
     }
 
-    /// Returns the room that a visible band needs for its name, headings and arcs.
+    /// Returns the room that a visible lane needs for its name, headings and arcs.
     fn room_above(&self, index: LaneIndex, block: &Block) -> i32 {
         let font = self.scale.font;
         let lane = &self.needs.lanes[index];
+        let tab_rise = lane.tab_rise(block.form, self.scale);
         if block.form == Form::TableRow {
             // The name is level with the headings. Without any, it keeps its usual gap.
             let mut figures = lane.figures(block.form, self.scale);
             let has_headings = lane.is_continued || figures.all(|it| !it.headings.is_empty());
-            return font.heading_height() + i32::from(!has_headings) * self.scale.name_gap();
+            let gap = if has_headings {
+                heading_lift(tab_rise, self.scale)
+            } else {
+                name_gap(tab_rise, self.scale)
+            };
+            return font.heading_height() + gap;
         }
 
         let name = lane.name_size(font);
         let room_beside = block.bounds().left() + self.room.width / 2;
         let is_name_beside =
             block.formation == Formation::Row && name.width + self.scale.card_gap <= room_beside;
-        let above = name.height + lane.upper_tag_height(block.form, font);
-        let for_name = i32::from(!is_name_beside) * above + self.scale.name_gap();
+        let for_name = if is_name_beside || name.height == 0 {
+            lane.gap_with_tab(block.form, self.scale, self.scale.name_gap())
+        } else {
+            name.height + name_gap(tab_rise, self.scale)
+        };
         if block.formation == Formation::Row {
             for_name.max(block.arc_room)
         } else {
@@ -388,11 +398,11 @@ impl Bands<'_> {
         }
     }
 
-    /// Shares spare height among the gaps between bands, according to their weights. The label of
-    /// a bracket below the last band comes first, because anywhere else it would name other actors.
+    /// Shares spare height among the gaps between lanes, according to their weights. The name of
+    /// a band below the last lane comes first, because anywhere else it would name other actors.
     fn widen_gaps(&self, gaps: &mut [i32], blocks: &PerLane<Block>, mut spare: i32) {
         if let (Some(lane), Some(below)) = (self.needs.lanes.last(), gaps.last_mut())
-            && lane.n_brackets > 0
+            && lane.has_bands
             && !self.needs.is_circle()
         {
             let font = self.scale.font;
@@ -403,9 +413,9 @@ impl Bands<'_> {
             }
         }
 
-        let between_bands = self.needs.lanes.gaps_between();
-        // The notes below any other band need a line of their own, above the next band's name.
-        for gap in between_bands.clone() {
+        let between_lanes = self.needs.lanes.gaps_between();
+        // The notes below any other lane need a line of their own, above the next lane's name.
+        for gap in between_lanes.clone() {
             let [above, _] = self.needs.lanes.beside(gap);
             let font = self.scale.font;
             let notes = above.notes_size(font, font.message_font_size(), 1).height;
@@ -418,8 +428,8 @@ impl Bands<'_> {
             }
         }
 
-        let total_weight: i32 = between_bands.clone().map(|gap| self.weigh_gap(gap)).sum();
-        for gap in between_bands {
+        let total_weight: i32 = between_lanes.clone().map(|gap| self.weigh_gap(gap)).sum();
+        for gap in between_lanes {
             let mut extra = spare * self.weigh_gap(gap) / total_weight;
             if !self.needs.is_inner_gap(gap) {
                 extra = HIDDEN_GAP_SHARE.of(extra);
@@ -430,8 +440,7 @@ impl Bands<'_> {
 
     fn weigh_gap(&self, gap: GapIndex) -> i32 {
         let [above, _] = self.needs.lanes.beside(gap);
-        let has_brackets = above.n_brackets > 0;
-        if has_brackets || self.needs.has_wires_across(gap) {
+        if above.has_bands || self.needs.has_wires_across(gap) {
             USED_GAP_WEIGHT
         } else {
             EMPTY_GAP_WEIGHT
