@@ -45,7 +45,7 @@ for (const state of [1, 2, 3, 4, 14, 15, 16, 17, 18, 19, 20, 21]) {
   assert.deepEqual([goForward(), run.beat(), run.offers().lead], ["story", 1, undefined]);
   assert.ok(run.navigation.back() && run.hasEnded(), "Back returns to the reader's run");
   while (goForward());
-  assert.equal(run.beat(), 8);
+  assert.equal(run.beat(), 9);
   run.navigation.turn(0);
   assert.equal(goForward(), undefined, "a story is offered only until it has been seen");
 }

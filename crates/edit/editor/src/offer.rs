@@ -99,7 +99,8 @@ pub struct Mark {
     pub is_added: bool,
 }
 
-/// Compares the `current` and the `restored` version of a file. Returns `None` if they are the same.
+/// Compares the `current` and the `restored` version of a file. Returns `None` if they are the
+/// same.
 pub(crate) fn describe_offer(
     file: &str,
     current: &Document,
@@ -141,7 +142,8 @@ pub(crate) fn apply_choices(restored: &Merged<Document>, keeps_own: &[bool]) -> 
     resolve_choices(restored, &mut |_, _, _| answers.next() == Some(&true))
 }
 
-/// Gets the name of a slide, the editor's version and the other one. Returns whether to take the first.
+/// Gets the name of a slide, the editor's version and the other one. Returns whether to take the
+/// first.
 type KeepsOwn<'a> = dyn FnMut(Option<String>, &str, &str) -> bool + 'a;
 
 /// Makes one result from the two of a merge, by asking about each cell or passage that differs.

@@ -8,7 +8,6 @@
 //! | Paxos | `content/` | `paxos=content` | `paxos/content/` |
 //! | any other | `lessons/NAME/` | `lessons/NAME` | `NAME/content/` |
 
-use crate::history::edit_log;
 use crate::parsed::ParsedDeck;
 use crate::slice::{self};
 use deck::settings::{self, Settings};
@@ -334,9 +333,12 @@ fn list_embedded_files(root: &'static Dir<'static>) -> Vec<(String, &'static [u8
     let mut files = Vec::new();
     let mut folders = vec![root];
     while let Some(folder) = folders.pop() {
-        // Whoever has compiled the program may have edited a lesson before.
-        let subfolders = folder.dirs();
-        folders.extend(subfolders.filter(|inner| !inner.path().ends_with(edit_log::FOLDER)));
+        // Whoever has compiled the program may have edited a lesson, which leaves a hidden folder.
+        let is_hidden = |inner: &Dir<'_>| {
+            let name = inner.path().file_name().unwrap_or_default();
+            name.as_encoded_bytes().starts_with(b".")
+        };
+        folders.extend(folder.dirs().filter(|inner| !is_hidden(inner)));
         // macOS leaves this file in the folders of a checkout.
         for file in folder
             .files()

@@ -116,8 +116,8 @@ impl Placer<'_> {
         })
     }
 
-    /// Finds the best of the spots on a band, as far as its strip then stays clear of other cards, or
-    /// else a place outside it.
+    /// Finds the best of the spots on a band, as far as its strip then stays clear of other cards,
+    /// or else a place outside it.
     fn find_name_place<'t>(
         &self,
         name: &'t str,
@@ -165,8 +165,8 @@ impl Placer<'_> {
         band::draw(&band.corners, corner_radius(self.layout.font()), holes)
     }
 
-    /// Returns how far a band reaches beyond its cards. It stays clear of others and of headings, and the edges
-    /// of two bands do not lie on each other.
+    /// Returns how far a band reaches beyond its cards. It stays clear of others and of headings,
+    /// and the edges of two bands do not lie on each other.
     fn choose_padding(&self, members: &[Actor], whole: Rect, is_second: bool) -> i32 {
         let preferred = band_padding(self.layout.font()) + GAP * i32::from(is_second);
         let others = self.layout.actors().filter(|it| !members.contains(it));
@@ -185,7 +185,8 @@ impl Placer<'_> {
     }
 
     /// Lists the spots for a name beside the runs of a lane, or between the cards of a row. Beside
-    /// an actor that the band skips or shares, it would seem to be about that one or the other band.
+    /// an actor that the band skips or shares, it would seem to be about that one or the other
+    /// band.
     fn list_spots_on_band(&self, members: &[Actor], gap: i32, is_second: bool) -> Vec<Spot> {
         let Some(own_side) = self.find_note_side(members) else {
             let cards = Vec::from_iter(members.iter().map(|it| self.layout.whole_rect(*it)));

@@ -23,7 +23,8 @@
 //! messages, so `tests/browser/covered.js` also measures what a browser has drawn.
 //!
 //! [`placer`] holds a frame while it is built, and the private modules add one kind of part each.
-//! They list the spots that their words could take, and `plate` chooses among those. `slots` finds places for the reader's own runs, whose moments are not known ahead.
+//! They list the spots that their words could take, and `plate` chooses among those. `slots` finds
+//! places for the reader's own runs, whose moments are not known ahead.
 
 mod actors;
 mod bands;

@@ -77,7 +77,8 @@ impl Placer<'_> {
         }
     }
 
-    /// Adds a band below the actors and its name above them, each in one of the `groups`. Returns whether it has a name.
+    /// Adds a band below the actors and its name above them, each in one of the `groups`. Returns
+    /// whether it has a name.
     fn draw_band(&mut self, band: &Band<'_>, members: &[Actor], groups: [Group; 2]) -> bool {
         let [shape, name] = groups.map(|group| {
             let order = if band.is_second { "second" } else { "first" };
@@ -186,8 +187,8 @@ impl Placer<'_> {
         self.add(Layer::OutlineLabels, place.plate.draw(group));
     }
 
-    /// Returns whether an actor has the halos of different sets. Equal sets have no overlap to point
-    /// out.
+    /// Returns whether an actor has the halos of different sets. Equal sets have no overlap to
+    /// point out.
     fn is_shared(&self, actor: Actor) -> bool {
         let sets = self.list_sets_with_halos();
         let mut sets = sets.filter(|outline| outline.members.contains(&actor));

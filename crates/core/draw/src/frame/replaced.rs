@@ -1,6 +1,6 @@
-//! Shows each value that a sentence has replaced at its successor: as `1→` before it, or else at the
-//! nearest edge of its card. It only repeats the picture before, so it is left out where there is no
-//! room.
+//! Shows each value that a sentence has replaced at its successor: as `1→` before it, or else at
+//! the nearest edge of its card. It only repeats the picture before, so it is left out where there
+//! is no room.
 
 use crate::frame::actors::padded_value_rect;
 use crate::frame::occupied::ItemKind;
@@ -120,7 +120,8 @@ impl Placer<'_> {
         areas.into_iter().flatten().filter(is_adjacent).collect()
     }
 
-    /// Writes an old value on a plate at the new one. It is struck out, unless it has too few letters.
+    /// Writes an old value on a plate at the new one. It is struck out, unless it has too few
+    /// letters.
     fn write_at_edge(&mut self, replaced: &ReplacedValue, value: Rect) -> Option<Group> {
         let letters = replaced.text.chars().filter(|it| it.is_alphabetic());
         let is_short = letters.count() < STRUCK_LETTERS_MIN;

@@ -34,7 +34,8 @@ const REASON_COST_MAX: i32 = 800;
 const NARROW_WIDTHS_PERCENT: [Percent; 2] = [Percent(70), Percent(45)];
 /// The gap between a wire and a label above or below it, in percent of the font size.
 const VERTICAL_GAP_PERCENT: Percent = Percent(75);
-/// The distance from a wire to the middle of a label that has no room nearer to it, in the same unit.
+/// The distance from a wire to the middle of a label that has no room nearer to it, in the same
+/// unit.
 const FAR_OFFSET_PERCENT: Percent = Percent(430);
 /// A label that stays within this part at one end of its wire would seem to belong to that actor.
 const WIRE_END_PERCENT: i32 = 30;

@@ -15,7 +15,8 @@ use scene::View;
 use scene::cast::Actor;
 use std::collections::BTreeMap;
 
-/// The furthest that the name of a role moves to be level with the others, in percent of the font size.
+/// The furthest that the name of a role moves to be level with the others, in percent of the font
+/// size.
 const NAME_RISE_MAX: Percent = Percent(280);
 /// The most by which the panel of a row is higher than its actor, in percent of the font size.
 const ROW_GROWTH_MAX: Percent = Percent(150);

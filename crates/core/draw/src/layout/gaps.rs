@@ -37,7 +37,8 @@ const QUEUE_MARGIN: Percent = Percent(100);
 
 /// The widest gap, in percent of the picture's width.
 const GAP_MAX: Percent = Percent(38);
-/// The least that the busiest gap gets among many groups, in the same unit: of cards, and of tables.
+/// The least that the busiest gap gets among many groups, in the same unit: of cards, and of
+/// tables.
 const BUSY_SHARES_MIN: [Percent; 2] = [Percent(18), Percent(15)];
 /// The least that lanes must leave free if messages pass between them, in the same unit.
 const MESSAGE_ROOM_MIN: Percent = Percent(22);

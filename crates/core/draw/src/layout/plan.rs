@@ -24,8 +24,9 @@ const NESTED_ARC_ROOM: Percent = Percent(60);
 /// The room that is added once for all arcs of a lane.
 const ARC_MARGIN: Percent = Percent(30);
 
-/// What each flaw of a plan costs. 40 is about as bad as a text of 20 units that is one smaller. Space
-/// comes before size as long as the text is large, so some costs grow with each unit of the font.
+/// What each flaw of a plan costs. 40 is about as bad as a text of 20 units that is one smaller.
+/// Space comes before size as long as the text is large, so some costs grow with each unit of the
+/// font.
 mod cost {
     /// Divided by the font size.
     pub(super) const SIZE: i32 = 15_000;

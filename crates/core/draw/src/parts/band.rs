@@ -18,8 +18,8 @@ use svg::node::element::Path;
 /// The least depth of a strip that joins several runs, in multiples of the band's padding.
 const STRIP_PADDINGS_MIN: i32 = 2;
 
-/// Returns the corners of a band around runs of adjacent cards. On one side, a strip joins the runs,
-/// and holds the area of a `name`.
+/// Returns the corners of a band around runs of adjacent cards. On one side, a strip joins the
+/// runs, and holds the area of a `name`.
 pub(crate) fn trace(runs: &[Rect], side: Side, padding: i32, name: Option<Rect>) -> Polyline {
     let runs = Vec::from_iter(runs.iter().map(|run| run.grown(padding)));
     let body = Rect::enclosing(&runs).expect("a band has a member");

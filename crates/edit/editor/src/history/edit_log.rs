@@ -153,8 +153,8 @@ impl EditLog {
         }
     }
 
-    /// Patches the files as an `answer` to the offer `id` asks. Returns what is to be closed once they
-    /// are saved.
+    /// Patches the files as an `answer` to the offer `id` asks. Returns what is to be closed once
+    /// they are saved.
     pub(super) fn apply_answer(
         &mut self,
         id: u32,

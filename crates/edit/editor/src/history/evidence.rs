@@ -1,9 +1,9 @@
 //! Tells whether a program that has saved a file had seen an edit.
 //!
 //! It had if it keeps some of the edit's new words in their place, even if it has corrected others.
-//! But two authors may also hit on the same word, and a wrong yes loses text, whereas a wrong no only
-//! asks the author. So the kept words must be half of the new ones, or include a rare one.
-//! A save that lacks the last of them may have been read while the author was still typing.
+//! But two authors may also hit on the same word, and a wrong yes loses text, whereas a wrong no
+//! only asks the author. So the kept words must be half of the new ones, or include a rare one. A
+//! save that lacks the last of them may have been read while the author was still typing.
 
 use crate::merge::Document;
 use crate::merge::match_rows::{Row, list_destinations, match_rows};

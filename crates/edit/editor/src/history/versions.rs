@@ -32,8 +32,8 @@ pub struct VersionList(Vec<Version>);
 pub struct Version {
     /// Later versions have higher numbers. The files of one edit get the same.
     pub number: u32,
-    /// The number of the version from which it has come. After an older copy has been saved, that is
-    /// not the one before.
+    /// The number of the version from which it has come. After an older copy has been saved, that
+    /// is not the one before.
     pub parent: u32,
     /// The numbers of further edits that it has, such as those that were put back.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

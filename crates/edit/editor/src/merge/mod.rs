@@ -115,8 +115,8 @@ impl<'a> FileMerger<'a> {
         Ok(table)
     }
 
-    /// Returns the merged file, or `None` if the author would have to choose, or if a version cannot
-    /// be read, or the result written.
+    /// Returns the merged file, or `None` if the author would have to choose, or if a version
+    /// cannot be read, or the result written.
     pub fn merge_files(&self, files: Versions<&[u8]>) -> Option<Vec<u8>> {
         let merged = self.merge(files.try_map(|file| self.read(file))?.as_ref());
         if merged.has_conflict {

@@ -10,7 +10,8 @@ use patch::toml_patch::{edit_to_set_key, is_valid_toml, read_value};
 use patch::toml_value::KeyValue;
 use table::toml_strings::find_toml_strings;
 
-/// The keys whose values are texts or code. Any other string is one unit, such as a name or a colour.
+/// The keys whose values are texts or code. Any other string is one unit, such as a name or a
+/// colour.
 const TEXT_KEYS: [&str; 6] = ["title", "description", "author", "footer", "macros", "say"];
 
 /// Merges the versions of the string that a key has.

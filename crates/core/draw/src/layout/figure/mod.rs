@@ -485,8 +485,8 @@ fn measure_rise(tab: Size, y: i32, edge: i32) -> i32 {
     i32::from(tab.height > 0) * (edge - y + tab.height / 2).max(0)
 }
 
-/// Returns the extra gap between the name of a role and its first card. Some letters reach down, and
-/// would touch a tab.
+/// Returns the extra gap between the name of a role and its first card. Some letters reach down,
+/// and would touch a tab.
 pub(crate) fn name_gap(tab_rise: i32, scale: Scale) -> i32 {
     let lift = heading_lift(tab_rise, scale);
     scale
