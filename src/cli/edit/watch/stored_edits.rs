@@ -80,6 +80,7 @@ impl StoredEdits {
 fn warn(message: &str) {
     let message = escape_for_terminal(message);
     eprint_styled(&format!(
-        "warning: {message}\nUntil then, overwritten edits can only be put back while `synod watch` runs.\n"
+        "warning: {message}\n\
+         Until then, overwritten edits can only be put back while `synod watch` runs.\n"
     ));
 }

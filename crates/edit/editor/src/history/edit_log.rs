@@ -176,11 +176,13 @@ impl EditLog {
             let file = self.write_restoration(&name, &restoration, keeps_own, content)?;
             transaction.overwrite_file(&name, Some(file).filter(|file| !file.is_empty()));
         }
+        let is_accepted =
+            matches!(answer, Answer::PutBack { keeps_own } if !keeps_own.contains(&false));
         // Whatever the answer, a slide that stays needs its scene, even if it is hidden.
         let offer = ClosedOffer {
             file: name,
             numbers: restoration.numbers,
-            is_accepted: matches!(answer, Answer::PutBack { keeps_own } if !keeps_own.contains(&false)),
+            is_accepted,
         };
         self.restore_scenes_of_returned_slides(&offer, transaction);
         Ok(offer)

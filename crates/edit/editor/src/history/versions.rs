@@ -5,7 +5,8 @@
 //! version is a list of new lines, and of ranges that it takes from the one before:
 //!
 //! ```json
-//! { "number": 7, "parent": 6, "source": "editor", "lines": [[0, 2], "{\"title\":\"Reads\"}", [3, 24]] }
+//! { "number": 7, "parent": 6, "source": "editor",
+//!   "lines": [[0, 2], "{\"title\":\"Reads\"}", [3, 24]] }
 //! ```
 
 use crate::merge::Document;
