@@ -29,7 +29,7 @@ area: Rect,
  */
 tally?: Point,
 /**
- * The direction in which its brackets stand, unless it is in a circle.
+ * The side on which its bands have their names, unless it is in a circle.
  */
 side?: Point,
 /**
@@ -1267,7 +1267,7 @@ labels: Array<LabelSlot | null>,
  */
 note: Rect,
 /**
- * The verdict at the bracket of actors that disagree, if there is one and it has room.
+ * The verdict on the band of actors that disagree, if there is one and it has room.
  */
 verdict?: VerdictPart,
 /**
